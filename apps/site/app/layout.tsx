@@ -1,5 +1,5 @@
 import { forBrowser } from "@lightcone/lessons/catalog";
-import { labSlug } from "@lightcone/lessons";
+import { toLabSlug } from "@lightcone/lessons";
 import { listRenamedExercises, replacedGamesIn } from "@lightcone/lessons/successors";
 import { withAreas, offlineMessages } from "@lightcone/base";
 import { TranslationProvider } from "@lightcone/components/language";
@@ -88,7 +88,7 @@ export default async function Layout({ children }: { children: ReactNode }) {
   const lessons = read.parts.flatMap((part) => part.lessons);
   const texts = read.opening ? [read.opening, ...lessons] : lessons;
   const replacedGames = replacedGamesIn(texts, read.successors);
-  const labs = Object.fromEntries(read.labs.map(({ name }) => [labSlug(name), {}]));
+  const labs = Object.fromEntries(read.labs.map(({ name }) => [toLabSlug(name), {}]));
   for (const [role, { pathname }] of Object.entries(firstFonts)) {
     const own = theme.fonts.find((font) => font.role === role && font.face === "regular");
     const at = own ? assetAddress(own.file) : pathname;

@@ -3,8 +3,8 @@ import { library } from "@lightcone/cell-library";
 import { openLesson } from "@lightcone/components/test/open-lesson";
 import { piecesOf } from "@lightcone/lessons";
 import { orderOfCells } from "@lightcone/lessons/compile";
-import { notebook, parseCell } from "@lightcone/notebook";
-import { rootHomes, rootModule } from "@lightcone/notebook/root-module";
+import { createNotebook, parseCell } from "@lightcone/notebook";
+import { sourceModules, rootModule } from "@lightcone/notebook/root-module";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
 import { realLesson, realSlugs } from "./fixtures/real-course.ts";
@@ -40,15 +40,15 @@ const sandbox = { run, rerun: run, prepare() {}, stop() {}, dispose() {} };
 /** The result of a cell if nothing takes the place of an edit. */
 function plainResult(lesson, { id, seed, budget }, changed = {}) {
   const pieces = piecesOf(lesson).map((piece) => ({ ...piece, source: changed[piece.id] ?? piece.source }));
-  const chain = notebook(pieces)
-    .chainOf(id)
+  const chain = createNotebook(pieces)
+    .getChain(id)
     .map((each) => pieces.find((piece) => piece.id === each));
   return run({ chain, seed, budget });
 }
 
 async function pageAfterRun(lesson, id: string, source: string) {
   const imports = piecesOf(lesson).flatMap((piece) => parseCell(piece.source).cell.imports);
-  const modules = imports.flatMap(({ module }) => (module === rootModule ? rootHomes : module));
+  const modules = imports.flatMap(({ module }) => (module === rootModule ? sourceModules : module));
   await library.load(modules);
   const exercises = lesson.exercises.map((each) => ({
     ...each,
@@ -71,7 +71,7 @@ async function pageAfterRun(lesson, id: string, source: string) {
 async function expectContained(lesson, edited, kind: keyof typeof edits): Promise<string[]> {
   const source = edits[kind](edited.source);
   const page = await pageAfterRun(lesson, edited.id, source);
-  const dependents = notebook(piecesOf(lesson)).dependentsOf(edited.id);
+  const dependents = createNotebook(piecesOf(lesson)).getDependents(edited.id);
   const open = lesson.cells.filter(({ isFolded }) => !isFolded).map(({ id }) => id);
   for (const cell of lesson.cells) {
     const about = `${lesson.slug}: ${cell.id} after a ${kind} edit of ${edited.id}`;

@@ -1,7 +1,7 @@
 /** The figures that prove a theorem run the reader's attempt to beat it, so their captions must follow from that run. */
 import { library } from "@lightcone/cell-library";
 import { piecesOf } from "@lightcone/lessons";
-import { notebook, parseCell } from "@lightcone/notebook";
+import { createNotebook, parseCell } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
 import { realLesson } from "./fixtures/real-course.ts";
@@ -16,8 +16,8 @@ async function figureAfter(slug: string, figure: string, replacements: Record<st
     game.source = game.source.replace(old, replacement);
   }
   const pieces = piecesOf(lesson).map((piece) => (piece.id === game.id ? game : piece));
-  const chain = notebook(pieces)
-    .chainOf(figure)
+  const chain = createNotebook(pieces)
+    .getChain(figure)
     .map((id) => pieces.find((piece) => piece.id === id));
   const imports = chain.flatMap(({ source }) => parseCell(source).cell.imports);
   await library.load(imports.map(({ module }) => module));

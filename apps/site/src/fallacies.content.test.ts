@@ -4,8 +4,8 @@
  */
 import { library } from "@lightcone/cell-library";
 import { piecesOf } from "@lightcone/lessons";
-import { notebook, parseCell } from "@lightcone/notebook";
-import { testId } from "@lightcone/notebook/exercises";
+import { createNotebook, parseCell } from "@lightcone/notebook";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { opponentModule } from "@lightcone/notebook/module-names";
 import { executeChain } from "@lightcone/runtime";
 import { readFileSync } from "node:fs";
@@ -42,11 +42,11 @@ function resultAfter(exercise: string, edit: Edit | string, inputs = {}, { isChe
   const pieces = piecesOf({ ...lesson, inputs: chosen }).map((piece) =>
     piece.id === exercise ? { id: exercise, source, isNodeMemory: true } : piece,
   );
-  const chain = notebook(pieces)
-    .chainOf(scene)
+  const chain = createNotebook(pieces)
+    .getChain(scene)
     .map((id) =>
       isCheck && id === scene
-        ? { id: testId(exercise), source: judging.text }
+        ? { id: toTestId(exercise), source: judging.text }
         : pieces.find((piece) => piece.id === id),
     );
   const { seed, budget } = lesson.cells.find(({ id }) => id === scene);

@@ -1,11 +1,13 @@
 /** The first course needs only plain functions. Handlers that return lists of effects wait until after the key points. */
-import { codeOnly } from "@lightcone/notebook";
+import { maskCommentsAndLiterals } from "@lightcone/notebook";
 import { expect, test } from "vitest";
 import { realLesson } from "./fixtures/real-course.ts";
 
 /** A handler may get its effects from any helper, so every function that returns a list with items counts. */
 const returnsEffects = (source: string) =>
-  /(\breturn|=>)[\s(]*\[\s*[^\s\]]|\b(effects|defineProtocol|drafting)\b/.test(codeOnly(source));
+  /(\breturn|=>)[\s(]*\[\s*[^\s\]]|\b(effects|defineProtocol|drafting)\b/.test(
+    maskCommentsAndLiterals(source),
+  );
 
 async function openCodeOf(slug: string) {
   const { cells, exercises, extras } = await realLesson(slug);

@@ -1,5 +1,5 @@
 /** The lessons and labs of a course as its lists show them. */
-import { labSlug, type Lab, type LessonIR } from "@lightcone/lessons";
+import { toLabSlug, type Lab, type LessonIR } from "@lightcone/lessons";
 import { address } from "./address.ts";
 import type { ReadCourse } from "./content.ts";
 import type { OutlinePart } from "./contents/outline.ts";
@@ -68,7 +68,7 @@ export function labEntry(lab: Lab, { parts, translation }: ReadCourse): ListEntr
   const { name, summary, hours, lessons, stages, language } = lab;
   return {
     listed: {
-      slug: labSlug(name),
+      slug: toLabSlug(name),
       title: labTitle(lab, translation),
       exercises: stages.map(({ id }) => id),
       isLab: true,

@@ -1,7 +1,7 @@
 import { messagesOf, type Translated } from "@lightcone/components/messages";
 import { siteMessages } from "@lightcone/base";
 import { address } from "./address.ts";
-import { labSlug, type LessonIR } from "@lightcone/lessons";
+import { toLabSlug, type LessonIR } from "@lightcone/lessons";
 import type { ReadCourse } from "./content.ts";
 import { LabLinks } from "./labs/lab-links.tsx";
 import { PathTime } from "./time-notes.tsx";
@@ -27,7 +27,7 @@ export function Paths({ paths, lessons, labs, language, translation, canFollow }
   return paths.map(({ title, summary, lessons: chosen, labs: names = [] }, index) => {
     const id = canFollow ? pathId(paths, index) : undefined;
     const steps = lessons.filter(({ slug }) => chosen.includes(slug));
-    const slugs = [...steps.map(({ slug }) => slug), ...labNames(names).map(labSlug)];
+    const slugs = [...steps.map(({ slug }) => slug), ...labNames(names).map(toLabSlug)];
     return (
       // The reader or the address can unfold a path before React starts.
       <details key={title} className="path" suppressHydrationWarning>
@@ -58,7 +58,7 @@ export function Paths({ paths, lessons, labs, language, translation, canFollow }
               translation={translation}
               names={names}
               labs={labs}
-              markOf={(name) => <StepMark slug={labSlug(name)} />}
+              markOf={(name) => <StepMark slug={toLabSlug(name)} />}
             />
           </ul>
         )}

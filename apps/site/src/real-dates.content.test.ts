@@ -6,8 +6,14 @@ import { library } from "@lightcone/cell-library";
 import { deep } from "@lightcone/config/covered";
 import { exerciseTest, piecesOf, textsOf } from "@lightcone/lessons";
 import { openCourse } from "@lightcone/lessons/load";
-import { answerRequest, inputCell, notebook, servicesModule, usesServices } from "@lightcone/notebook";
-import { stageRequest } from "@lightcone/notebook/labs";
+import {
+  createAnswerRequest,
+  createInputCell,
+  createNotebook,
+  servicesModule,
+  usesServices,
+} from "@lightcone/notebook";
+import { createStageRequest } from "@lightcone/notebook/labs";
 import { opponentModule } from "@lightcone/notebook/module-names";
 import { executeChain } from "@lightcone/runtime";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -38,8 +44,8 @@ function mayUseServices(folder: string): boolean {
 /** The dates that the nodes see when they start, in all simulations of a request. */
 function datesIn(request): string[] {
   const dates = new Set<string>();
-  function doors(meter, divide) {
-    const modules = library.doors(meter, divide);
+  function openModules(meter, divide) {
+    const modules = library.modules(meter, divide);
     const { defineServices, simulateServices, web } = modules[servicesModule];
     const watched = (service) => (context) => {
       try {
@@ -66,17 +72,17 @@ function datesIn(request): string[] {
   const budget = Math.min(request.budget, mostEvents);
   const { error } = executeChain(
     { ...request, budget },
-    { library: { ...library, doors }, realm: globalThis },
+    { library: { ...library, modules: openModules }, realm: globalThis },
   );
   if (error?.kind !== "budget") expect.soft(error?.message, request.chain.at(-1).id).toBeUndefined();
   return [...dates];
 }
 
 function cellRequests(pieces, cells) {
-  const related = notebook(pieces);
+  const related = createNotebook(pieces);
   return cells.map(({ id, seed, budget }) => {
     const chain = related
-      .chainOf(id)
+      .getChain(id)
       .map((each) => pieces.find((piece) => piece.id === each))
       .map((piece) => ({ ...piece, isNodeMemory: Boolean(piece.scene) }));
     return [id, { chain, seed, budget }];
@@ -88,7 +94,7 @@ async function lessonRequests(entry, from = reader) {
   const pieces = piecesOf(lesson);
   const answers = lesson.exercises.map((exercise) => [
     exercise.id,
-    answerRequest(pieces, exerciseTest(exercise), exercise.solution.text),
+    createAnswerRequest(pieces, exerciseTest(exercise), exercise.solution.text),
   ]);
   return [...cellRequests(pieces, lesson.cells), ...answers];
 }
@@ -113,12 +119,12 @@ async function starterRequests() {
 
 async function labRequests(path: string) {
   const { tests, stages, solutions } = (await reader.lab(path)).value;
-  return stages.map(({ id, checks }) => [id, stageRequest(tests, checks, solutions.at(-1).text)]);
+  return stages.map(({ id, checks }) => [id, createStageRequest(tests, checks, solutions.at(-1).text)]);
 }
 
 function templateRequests({ blocks }) {
   const cells = blocks.filter(({ kind }) => kind === "code");
-  const inputs = blocks.filter(({ kind }) => kind === "input").map(({ input }) => inputCell(input));
+  const inputs = blocks.filter(({ kind }) => kind === "input").map(({ input }) => createInputCell(input));
   return cellRequests([...inputs, ...cells], cells);
 }
 

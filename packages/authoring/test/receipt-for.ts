@@ -1,4 +1,4 @@
-import { hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
+import { hashText, type Receipt2 } from "@lightcone/notebook/exercises";
 import { judgeRequest } from "../src/exercises/judge-request.ts";
 import { thisRelease } from "../src/compare/release.ts";
 import { loadLesson } from "./load-lesson.ts";
@@ -21,7 +21,7 @@ export async function receiptFor(
     lesson: slug,
     exercise: exercise!.id,
     answer,
-    cells: chain.map(({ id, source }) => ({ id, hash: hashOf(source) })),
+    cells: chain.map(({ id, source }) => ({ id, hash: hashText(source) })),
     seed,
     budget,
     packages: { lightcone: thisRelease },

@@ -15,7 +15,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { answer } from "./answer.ts";
+import { answerQuestion } from "./answer.ts";
 import { present } from "./present.ts";
 
 const { broadcast, setTimer } = effects<{ type: "Beat" }, "beat">();
@@ -34,7 +34,7 @@ const run: Run = simulate(beats, {
 
 /** Asks a question like the page. It is plain data, as after its way through a port. */
 const ask = (edits: readonly { at: number; edit: Edit }[], without: readonly string[] = []) =>
-  answer(run, JSON.parse(JSON.stringify({ kind: "fork", edits, without })), { spend: () => {} });
+  answerQuestion(run, JSON.parse(JSON.stringify({ kind: "fork", edits, without })), { spend: () => {} });
 const everything = ["nodes stay up", "messages arrive", "messages arrive once"];
 /** The event that sends the first message. */
 const first = run.trace.envelopes.sentBy.at(0);
@@ -102,17 +102,17 @@ describe("a run that the reader edits", () => {
       edits: [{ at: first, edit: crash("A", { afterEvents: 9 }) }],
       without: everything,
     };
-    expect(() => answer(run, question, meter)).toThrow("spent");
+    expect(() => answerQuestion(run, question, meter)).toThrow("spent");
   });
 
   it("accepts only questions of the right form, about runs", () => {
     const meter = { spend: () => {} };
     const question = { kind: "fork", edits: [], without: [] };
-    expect(answer(run, question, meter)).not.toBeNull();
-    expect(answer([1], question, meter)).toBeNull();
+    expect(answerQuestion(run, question, meter)).not.toBeNull();
+    expect(answerQuestion([1], question, meter)).toBeNull();
     for (const other of [null, 7, {}, { ...question, kind: "x" }, { ...question, kind: "seeds" }])
-      expect(answer(run, other, meter)).toBeNull();
-    expect(answer(executionOf(run), question, meter)).toMatchObject({
+      expect(answerQuestion(run, other, meter)).toBeNull();
+    expect(answerQuestion(executionOf(run), question, meter)).toMatchObject({
       data: { message: expect.stringContaining("cannot run again") },
     });
   });
@@ -159,7 +159,8 @@ describe("runs side by side", () => {
       edits: [{ at: 0, edit: crash("B", { atMs: 15 }) }],
       without: ["nodes stay up"],
     };
-    const ask = (place) => answer({ runs: { one: run, other } }, { ...question, of: { run: place } }, meter);
+    const ask = (place) =>
+      answerQuestion({ runs: { one: run, other } }, { ...question, of: { run: place } }, meter);
     expect(ask(1).data.execution).toMatchObject({ nodes: ["A", "B"], faults: [{ words: "B crashes" }] });
     expect(ask(2).type).toBe("refused");
   });

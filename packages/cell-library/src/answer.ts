@@ -12,9 +12,9 @@ import {
 import { continued, type Prefix, violates } from "@lightcone/simulation/continuation";
 import { type OpenQuestion, type RunAddress, untilException } from "@lightcone/simulation/parts";
 import { findRun, type FoundRun, type Shrink } from "./find-run.ts";
-import { failureIn, openRun } from "./open-run.ts";
+import { findFailure, openRun } from "./open-run.ts";
 import { present, presentRun } from "./present.ts";
-import { type Describer, outputOf } from "./run-events.ts";
+import { type Describer, collectOutput } from "./run-events.ts";
 
 /** The assumptions of the model that the reader can drop, to see why they matter. */
 const assumptions = ["nodes stay up", "messages arrive", "messages arrive once"] as const;
@@ -36,7 +36,7 @@ type About = { readonly of?: RunAddress; readonly skipped?: number };
 type Answer = { readonly type: string; readonly data: unknown };
 
 /** Answers a question about a shown run, or about a run behind a shown result. Null for other values and other questions. */
-export function answer(
+export function answerQuestion(
   value: unknown,
   question: unknown,
   meter: Meter,
@@ -45,36 +45,39 @@ export function answer(
 ): Answer | null {
   if (!isOpenQuestion(question) && !isQuestion(question)) return null;
   if (!(value instanceof Run) && question.of === undefined)
-    return present(value)?.type === "execution" ? refusal(noRun) : null;
+    return present(value)?.type === "execution" ? createRefusal(noRun) : null;
   try {
     const found = findRun(value, question.of ?? {}, meter, shrink);
     return question.kind === "open"
       ? { type: "opened", data: openRun(found, question, meter) }
-      : afterChanges(found, question, meter, describer);
+      : applyChanges(found, question, meter, describer);
   } catch (cause) {
     if (!(cause instanceof Mistake)) throw cause;
-    return refusal(cause.message);
+    return createRefusal(cause.message);
   }
 }
 
 const isOpenQuestion = (question: unknown): question is OpenQuestion =>
   (question as OpenQuestion | null)?.kind === "open";
 
-function afterChanges(found: FoundRun, question: Question, meter: Meter, describer?: Describer): Answer {
+function applyChanges(found: FoundRun, question: Question, meter: Meter, describer?: Describer): Answer {
   const { run } = found;
-  const problem = problemIn(question);
-  if (problem !== null) return refusal(problem);
+  const problem = validateChanges(question);
+  if (problem !== null) return createRefusal(problem);
   try {
-    const model = weakened(run.options.model, question.without, run.nodes.length);
+    const model = weakenModel(run.options.model, question.without, run.nodes.length);
     let end = run;
-    for (const step of stepsOf(question)) end = untilException(() => fork(end, { ...step, model }, meter));
+    for (const step of splitEdits(question)) end = untilException(() => fork(end, { ...step, model }, meter));
     return question.kind === "fork"
-      ? { type: "fork", data: { ...differences(found, end, question, meter), ...outputOf(end, describer) } }
-      : { type: "seeds", data: failingSeeds(end, question, meter) };
+      ? {
+          type: "fork",
+          data: { ...compareWithFork(found, end, question, meter), ...collectOutput(end, describer) },
+        }
+      : { type: "seeds", data: countFailingSeeds(end, question, meter) };
   } catch (cause) {
     if (!(cause instanceof Mistake)) throw cause;
     const { message, detail } = cause;
-    const assumption = assumptionAgainst(question.edits.at(-1)?.edit, question.without);
+    const assumption = findForbiddingAssumption(question.edits.at(-1)?.edit, question.without);
     return {
       type: "refused",
       data: { message, assumption, ...(detail?.code === "illegal-fault" && detail) },
@@ -85,9 +88,9 @@ function afterChanges(found: FoundRun, question: Question, meter: Meter, describ
 const noRun =
   "This picture shows an execution that cannot run again. Show the result of simulate to change it or to try other seeds.";
 
-const refusal = (message: string): Answer => ({ type: "refused", data: { message, assumption: null } });
+const createRefusal = (message: string): Answer => ({ type: "refused", data: { message, assumption: null } });
 
-function differences(
+function compareWithFork(
   { run, origin }: FoundRun,
   end: Run,
   { edits, of, skipped = 0 }: Question,
@@ -96,10 +99,10 @@ function differences(
   const { common, onlyInA, onlyInB, changed, indistinguishableTo } = compare(run, end);
   const before = run.options.model;
   const after = end.options.model;
-  const failure = failureIn(end, origin, of?.property);
+  const failure = findFailure(end, origin, of?.property);
   const execution = presentRun(end, meter, failure?.event ?? edits.at(-1)?.at);
-  const inOriginal = (event: number) => event - skipped;
-  const inFork = (event: number) => event - (execution.skipped ?? 0);
+  const toOriginalEvent = (event: number) => event - skipped;
+  const toForkEvent = (event: number) => event - (execution.skipped ?? 0);
   const isBehindResult = of !== undefined && (of.run ?? of.case ?? of.choiceSeed) === undefined;
   // Otherwise the violations in the two pictures tell the whole verdict.
   const needsVerdict = isBehindResult || execution.violations.length < end.violations.length;
@@ -112,10 +115,13 @@ function differences(
           ? "Nothing fails in your run."
           : "No check was repeated for your run, so it may still be wrong. It violates no property that the protocol declares."),
     }),
-    common: inOriginal(common),
-    gone: onlyInA.map(inOriginal),
-    added: onlyInB.map(inFork),
-    changed: { before: changed.map(({ a }) => inOriginal(a)), after: changed.map(({ b }) => inFork(b)) },
+    common: toOriginalEvent(common),
+    gone: onlyInA.map(toOriginalEvent),
+    added: onlyInB.map(toForkEvent),
+    changed: {
+      before: changed.map(({ a }) => toOriginalEvent(a)),
+      after: changed.map(({ b }) => toForkEvent(b)),
+    },
     indistinguishableTo,
     weakening: {
       failures: after.failures === before.failures ? null : after.failures,
@@ -129,7 +135,7 @@ function differences(
 const seeds = { most: 40, least: 10 };
 
 /** Counts the seeds that violate the property. A seed under which the protocol or a fault throws is not counted. */
-function failingSeeds(run: Run, { events, hasLaterFaults, property }: SeedsQuestion, meter: Meter) {
+function countFailingSeeds(run: Run, { events, hasLaterFaults, property }: SeedsQuestion, meter: Meter) {
   const count = { failed: 0, of: 0 };
   let isUsedUp = false;
   const watched: Meter = {
@@ -158,13 +164,13 @@ function failingSeeds(run: Run, { events, hasLaterFaults, property }: SeedsQuest
 }
 
 /** All edits but the last were accepted in earlier questions, so one run applies them together. */
-const stepsOf = ({ edits }: Changes) => [
+const splitEdits = ({ edits }: Changes) => [
   ...(edits.length > 1 ? [{ at: 0, edits: edits.slice(0, -1).map(({ edit }) => edit) }] : []),
   ...edits.slice(-1).map(({ at, edit }) => ({ at, edits: [edit] })),
 ];
 
 /** The model without these assumptions. Everything else stays the same, including all random choices. */
-function weakened(model: SystemModel, without: readonly Assumption[], nodes: number): SystemModel {
+function weakenModel(model: SystemModel, without: readonly Assumption[], nodes: number): SystemModel {
   const { failures, links } = model;
   const mayFail = without.includes("nodes stay up");
   const comesBack = failures.kind === "none" || failures.kind === "crashStop";
@@ -188,7 +194,7 @@ const against: Readonly<Record<string, Assumption>> = {
 };
 
 /** The assumption that forbids an edit and that the reader could still drop; null if there is none. */
-function assumptionAgainst(edit: Edit | undefined, without: readonly Assumption[]): Assumption | null {
+function findForbiddingAssumption(edit: Edit | undefined, without: readonly Assumption[]): Assumption | null {
   const assumption = against[edit?.kind ?? ""] ?? null;
   return assumption === null || without.includes(assumption) ? null : assumption;
 }
@@ -203,7 +209,7 @@ function isQuestion(question: unknown): question is Question {
 const mostEdits = 100;
 
 /** Checks the form of changes, which may come from a stranger's link. The kernel checks whether the model allows them. */
-function problemIn({ edits, without }: Changes): string | null {
+function validateChanges({ edits, without }: Changes): string | null {
   const advice = "Discard the faults and add them again under “Break it”.";
   if (edits.length > mostEdits)
     return `A picture can have at most ${mostEdits} added faults, but this one has ${edits.length}. Write them as code.`;
@@ -224,7 +230,7 @@ const is =
     value === expected;
 
 /** Accepts a record with these fields and no others. */
-const exactly =
+const matchRecord =
   (fields: Readonly<Record<string, Check>>): Check =>
   (value) =>
     typeof value === "object" &&
@@ -233,8 +239,9 @@ const exactly =
     Object.entries(fields).every(([key, check]) => check((value as Readonly<Record<string, unknown>>)[key]));
 
 const message = { from: isText, to: isText, nth: isCount };
-const on: Check = (value) => exactly({ afterEvents: isCount })(value) || exactly({ atMs: isTime })(value);
-const tuple =
+const on: Check = (value) =>
+  matchRecord({ afterEvents: isCount })(value) || matchRecord({ atMs: isTime })(value);
+const matchTuple =
   (...checks: Check[]): Check =>
   (value) =>
     Array.isArray(value) &&
@@ -245,28 +252,33 @@ const isNames: Check = (value) => Array.isArray(value) && value.length > 0 && va
 
 /** The faults that a picture offers. The page can write each of them as code. */
 const faults = [
-  exactly({ kind: is("drop"), ...message }),
-  exactly({ kind: is("duplicate"), ...message, againAfterMs: is(1) }),
-  exactly({ kind: is("delay"), ...message, forMs: isTime }),
-  exactly({ kind: is("crash"), node: isText, on, disk: is("any") }),
-  exactly({ kind: is("crash"), node: isText, on, disk: is("synced") }),
-  exactly({ kind: is("restart"), node: isText, on }),
-  exactly({ kind: is("pause"), node: isText, on, forMs: isTime }),
-  exactly({ kind: is("partition"), cut: exactly({ isolate: isText }), on, forMs: isTime }),
-  exactly({ kind: is("partition"), cut: exactly({ isolate: isText }), on, forMs: is(null) }),
-  exactly({
+  matchRecord({ kind: is("drop"), ...message }),
+  matchRecord({ kind: is("duplicate"), ...message, againAfterMs: is(1) }),
+  matchRecord({ kind: is("delay"), ...message, forMs: isTime }),
+  matchRecord({ kind: is("crash"), node: isText, on, disk: is("any") }),
+  matchRecord({ kind: is("crash"), node: isText, on, disk: is("synced") }),
+  matchRecord({ kind: is("restart"), node: isText, on }),
+  matchRecord({ kind: is("pause"), node: isText, on, forMs: isTime }),
+  matchRecord({ kind: is("partition"), cut: matchRecord({ isolate: isText }), on, forMs: isTime }),
+  matchRecord({ kind: is("partition"), cut: matchRecord({ isolate: isText }), on, forMs: is(null) }),
+  matchRecord({
     kind: is("partition"),
-    cut: exactly({ groups: tuple(tuple(isText), isNames) }),
+    cut: matchRecord({ groups: matchTuple(matchTuple(isText), isNames) }),
     on,
     forMs: is(null),
   }),
-  exactly({ kind: is("heal"), on }),
-  exactly({ kind: is("heal"), on, between: tuple(isText, isText) }),
-  exactly({
+  matchRecord({ kind: is("heal"), on }),
+  matchRecord({ kind: is("heal"), on, between: matchTuple(isText, isText) }),
+  matchRecord({
     kind: is("request"),
-    line: exactly({ client: isText, atMs: isTime, at: isText, operation: (value) => value !== undefined }),
+    line: matchRecord({
+      client: isText,
+      atMs: isTime,
+      at: isText,
+      operation: (value) => value !== undefined,
+    }),
   }),
-  exactly({ kind: is("until"), timeMs: isTime }),
+  matchRecord({ kind: is("until"), timeMs: isTime }),
 ];
 
-const isEntry = exactly({ at: isCount, edit: (edit) => faults.some((isFault) => isFault(edit)) });
+const isEntry = matchRecord({ at: isCount, edit: (edit) => faults.some((isFault) => isFault(edit)) });

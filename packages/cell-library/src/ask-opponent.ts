@@ -1,7 +1,7 @@
 /** Passes a question about a game to the opponent, whose code the page sends only along with such a question. */
 import { type Meter, Mistake, Run } from "@lightcone/simulation";
 import type { Module } from "./bind-to-meter.ts";
-import { comparedRuns } from "./find-run.ts";
+import { getComparedRuns } from "./find-run.ts";
 
 type Answer = (runs: readonly Run[], question: unknown, meter: Meter) => object | null;
 
@@ -25,7 +25,7 @@ export function askOpponent(
   opponent: Module | undefined,
 ): { readonly type: string; readonly data: unknown } | null {
   if (opponent === undefined) throw new Mistake("The code of the opponent is not loaded. Reload the page.");
-  const runs = value instanceof Run ? [value as Run] : comparedRuns(value)?.map(([, run]) => run);
+  const runs = value instanceof Run ? [value as Run] : getComparedRuns(value)?.map(([, run]) => run);
   if (runs === undefined) throw new Mistake("This picture cannot run again. Show the result of simulate.");
   const played = runs.length > 1 ? runs.map(withOnlyPauses) : runs;
   const type = kindOf(question);

@@ -11,8 +11,8 @@ import type * as transactions from "@lightcone/checkers/transactions";
 import type * as services from "@lightcone/services";
 import type * as simulation from "@lightcone/simulation";
 import type { Meter } from "@lightcone/simulation";
-import { withFailedSweeps } from "./run-events.ts";
-import { withOrigins } from "./with-origins.ts";
+import { explainFailedSweeps } from "./run-events.ts";
+import { trackOrigins } from "./track-origins.ts";
 
 export type Module = Readonly<Record<string, unknown>>;
 
@@ -38,12 +38,12 @@ export function bindToMeter(name: string, module: Module, meter: Meter, divide: 
 /** The exports of a module that replace its own, because they use the meter. */
 function meteredExports(name: string, module: Module, meter: Meter, divide: Divide): Module {
   if (name === "lightcone/simulation")
-    return withFailedSweeps(withOrigins(meteredSimulation(module as Simulation, meter, divide)), meter);
-  if (name === "lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
-  if (name === "lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
-  if (name === "lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
-  if (name === "lightcone/checkers/transactions") return meteredTransactions(module as Transactions, meter);
-  if (name === "lightcone/services") return meteredServices(module as Services, meter);
+    return explainFailedSweeps(trackOrigins(bindSimulation(module as Simulation, meter, divide)), meter);
+  if (name === "lightcone/checkers") return bindCheckers(module as Checkers, meter, divide);
+  if (name === "lightcone/checkers/impossibility") return bindMachines(module as Machines, meter);
+  if (name === "lightcone/checkers/judge") return bindJudge(module as Judge, meter, divide);
+  if (name === "lightcone/checkers/transactions") return bindTransactions(module as Transactions, meter);
+  if (name === "lightcone/services") return bindServices(module as Services, meter);
   return {};
 }
 
@@ -56,7 +56,7 @@ type Transactions = typeof transactions;
 type Swept = Pick<Simulation, "simulate" | "sweep" | "merge" | "summaryToJson" | "summaryFromJson">;
 
 /** The seeds of a sweep may be divided among workers, unless the cell has a callback for progress, which may stop the sweep. */
-const meteredSimulation = (
+const bindSimulation = (
   { simulate, sweep, merge, summaryToJson, summaryFromJson }: Swept,
   meter: Meter,
   divide: Divide,
@@ -97,7 +97,7 @@ function exploreInParallel(
   return Object.assign(exploration, { bytes: 0, effort: null });
 }
 
-const meteredCheckers = (
+const bindCheckers = (
   { explore, shareExploration, checkLinearizability, classify, shrink, bySweep, byExploration }: Checkers,
   meter: Meter,
   divide: Divide,
@@ -114,15 +114,15 @@ const meteredCheckers = (
   byExploration: (options) => byExploration(options, meter),
 });
 
-const meteredTransactions = ({ checkTransactions }: Transactions, meter: Meter): Partial<Transactions> => ({
+const bindTransactions = ({ checkTransactions }: Transactions, meter: Meter): Partial<Transactions> => ({
   checkTransactions: (history, options) => checkTransactions(history, options, meter),
 });
 
-const meteredServices = ({ simulateServices }: Services, meter: Meter): Partial<Services> => ({
+const bindServices = ({ simulateServices }: Services, meter: Meter): Partial<Services> => ({
   simulateServices: (given, options) => simulateServices(given, options, meter),
 });
 
-const meteredMachines = (
+const bindMachines = (
   { twoGenerals, flp, valencyGraph, tooFewRounds, hexagon, cap, clockShift, quorums }: Machines,
   meter: Meter,
 ): Partial<Machines> => ({
@@ -137,9 +137,9 @@ const meteredMachines = (
 });
 
 /** The judge of exercises uses the same connected functions. */
-const meteredJudge = ({ judging, verbs }: Judge, meter: Meter, divide: Divide): Module =>
+const bindJudge = ({ judging, verbs }: Judge, meter: Meter, divide: Divide): Module =>
   judging({
-    ...meteredSimulation(verbs, meter, divide),
+    ...bindSimulation(verbs, meter, divide),
     meter,
     shrink: (run, predicate, options) => verbs.shrink(run, predicate, options, meter),
   });

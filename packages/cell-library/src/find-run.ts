@@ -25,7 +25,7 @@ export type FoundRun = {
 /** The run behind a shown value. Throws a `Mistake` if there is none. */
 export function findRun(value: unknown, address: RunAddress, meter: Meter, shrink: Shrink): FoundRun {
   const { seed, choiceSeed, size } = address;
-  const origin = originIn(value, address);
+  const origin = findOrigin(value, address);
   const rerun = seed === undefined ? undefined : origin.rerun?.(seed, meter);
   const run =
     rerun ??
@@ -42,27 +42,27 @@ export function findRun(value: unknown, address: RunAddress, meter: Meter, shrin
   // A check has already shrunk the seed at which it stopped, and only the check knows which failure to preserve.
   if (origin.run !== undefined && origin.original?.fingerprint === run.fingerprint)
     return { run: origin.run, origin, note: null };
-  const isSame = sameFailure(run, origin, address);
+  const isSame = matchSameFailure(run, origin, address);
   if (isSame === null && run.violations.length === 0)
     throw new Mistake("A check shrinks only the first failure that it finds. Fix that one first.");
-  return { origin, ...shrunk(run, isSame, meter, shrink) };
+  return { origin, ...shrinkRun(run, isSame, meter, shrink) };
 }
 
 /** The named runs of `{ runs: { name: run } }`; null for any other value. */
-export function comparedRuns(value: unknown): [string, Run][] | null {
+export function getComparedRuns(value: unknown): [string, Run][] | null {
   if (!isRecord(value) || !isRecord(value["runs"]) || Object.keys(value).length !== 1) return null;
   const runs = Object.entries(value["runs"]);
   return runs.length > 0 && runs.every(([, run]) => run instanceof Run) ? (runs as [string, Run][]) : null;
 }
 
-export function originIn(value: unknown, { finding, run, ...address }: RunAddress = {}): Origin {
+export function findOrigin(value: unknown, { finding, run, ...address }: RunAddress = {}): Origin {
   if (value instanceof Run) {
     const shown = address.case === undefined ? shownRunOf(value as Run) : casesOf(value as Run)[address.case];
     return shown === undefined ? {} : { run: shown };
   }
-  if (run !== undefined) return originIn(comparedRuns(value)?.[run]?.[1], address);
+  if (run !== undefined) return findOrigin(getComparedRuns(value)?.[run]?.[1], address);
   const { findings, summary, history, shows, verdict } = (value ?? {}) as Result;
-  if (finding !== undefined) return originIn(findings?.find(({ id }) => id === finding));
+  if (finding !== undefined) return findOrigin(findings?.find(({ id }) => id === finding));
   const part =
     summary ?? history ?? shows?.data?.history ?? shows?.data ?? verdict?.counterexample?.execution;
   return originOf(value) ?? originOf(part) ?? {};
@@ -81,7 +81,7 @@ type Result = Readonly<
 >;
 
 /** Null keeps the first violation, as `shrink` does by itself. */
-function sameFailure(run: Run, { holds, isSame }: Origin, { property }: RunAddress) {
+function matchSameFailure(run: Run, { holds, isSame }: Origin, { property }: RunAddress) {
   if (property === undefined) return isSame?.(run) ? isSame : null;
   if (holds !== undefined && Object.hasOwn(holds, property))
     return (other: Run) => other.exception === null && !holds[property]!(other);
@@ -92,7 +92,7 @@ function sameFailure(run: Run, { holds, isSame }: Origin, { property }: RunAddre
 /** Shrinking takes hundreds of runs, so it has a budget of its own: some seconds. */
 const shrinkingEvents = 1_500_000;
 
-function shrunk(run: Run, isSame: ((run: Run) => boolean) | null, meter: Meter, shrink: Shrink) {
+function shrinkRun(run: Run, isSame: ((run: Run) => boolean) | null, meter: Meter, shrink: Shrink) {
   if (shrink === undefined) throw new Mistake("The code for shrinking is not loaded. Reload the page.");
   let spent = 0;
   const own: Meter = {

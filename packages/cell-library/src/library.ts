@@ -2,7 +2,7 @@
 import protocols from "@lightcone/protocols/package.json" with { type: "json" };
 import type { Meter } from "@lightcone/simulation";
 import { sharedClasses } from "@lightcone/simulation/parts";
-import { answer } from "./answer.ts";
+import { answerQuestion } from "./answer.ts";
 import { askOpponent, isForOpponent } from "./ask-opponent.ts";
 import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
 import type { Shrink } from "./find-run.ts";
@@ -37,10 +37,10 @@ const opponent = "lightcone/diagrams/opponent";
 type Loaded = Readonly<Record<string, Module>>;
 
 /** The library with the loaded modules. Each run sees the modules that are loaded when it begins. */
-export const libraryOf = (loaded: Loaded) => ({
+export const createLibrary = (loaded: Loaded) => ({
   names,
   namesForTests: [opponent],
-  doors: (meter: Meter, divide: Divide): Readonly<Record<string, Module>> => ({
+  modules: (meter: Meter, divide: Divide): Readonly<Record<string, Module>> => ({
     ...Object.fromEntries(
       names
         .filter((name) => name in loaded)
@@ -54,7 +54,7 @@ export const libraryOf = (loaded: Loaded) => ({
   answer: (value: unknown, question: unknown, meter: Meter, describer?: Describer) =>
     isForOpponent(question)
       ? askOpponent(value, question, meter, loaded[opponent])
-      : answer(value, question, meter, loaded["lightcone/checkers"]?.["shrink"] as Shrink, describer),
+      : answerQuestion(value, question, meter, loaded["lightcone/checkers"]?.["shrink"] as Shrink, describer),
 });
 
 /** The only function of the opponent that a test gets. */
@@ -75,7 +75,7 @@ const loaded: Record<string, Module> = {};
 
 /** The library for Node, which can load modules by name. Call `load` before a run that imports them. */
 export const library = {
-  ...libraryOf(loaded),
+  ...createLibrary(loaded),
   async load(wanted: readonly string[], open = importModule): Promise<void> {
     await Promise.all(wanted.map(async (name) => (loaded[name] ??= await open(name))));
   },

@@ -2,12 +2,13 @@ import { checkLinearizability, register, shrink } from "@lightcone/checkers";
 import { judge, overSeeds } from "@lightcone/checkers/judge";
 import * as sim from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { answer } from "./answer.ts";
+import { answerQuestion } from "./answer.ts";
 import { present } from "./present.ts";
-import { withOrigins } from "./with-origins.ts";
+import { trackOrigins } from "./track-origins.ts";
 
-const { simulate, sweep } = withOrigins(sim);
-const ask = (value: unknown, question: object) => answer(value, question, { spend() {} }, shrink).data;
+const { simulate, sweep } = trackOrigins(sim);
+const ask = (value: unknown, question: object) =>
+  answerQuestion(value, question, { spend() {} }, shrink).data;
 const open = (value: unknown, of = {}, at?: object) => ask(value, { kind: "open", of, at });
 
 const { setTimer, reply } = sim.effects();

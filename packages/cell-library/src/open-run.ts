@@ -13,13 +13,13 @@ import { presentRun } from "./present.ts";
 
 /** The data of the answer to an `OpenQuestion`. */
 export function openRun({ run, origin, note }: FoundRun, { of, at }: OpenQuestion, meter: Meter) {
-  const failure = failureIn(run, origin, of?.property);
-  const event = at === undefined ? (failure?.event ?? 0) : eventAt(run, at);
+  const failure = findFailure(run, origin, of?.property);
+  const event = at === undefined ? (failure?.event ?? 0) : findEvent(run, at);
   return { execution: presentRun(run, meter, event), event, failure, note };
 }
 
 /** The failure of a run, with its event; null if the run has none. The given property takes precedence. */
-export function failureIn(run: Run, { wrong, eventOf, isSame, holds = {} }: Origin, property?: string) {
+export function findFailure(run: Run, { wrong, eventOf, isSame, holds = {} }: Origin, property?: string) {
   const last = run.trace.length - 1;
   if (wrong !== undefined) {
     const says = wrong(run);
@@ -28,7 +28,7 @@ export function failureIn(run: Run, { wrong, eventOf, isSame, holds = {} }: Orig
   const failed = run.exception === null ? Object.keys(holds).filter((name) => !holds[name]!(run)) : [];
   const all = [
     ...run.violations,
-    ...failed.map((name) => ({ property: name, event: endOfHistory(run, holds[name]!) ?? last })),
+    ...failed.map((name) => ({ property: name, event: findFailingEvent(run, holds[name]!) ?? last })),
   ];
   const found = all.find((one) => one.property === property) ?? all[0];
   if (found === undefined)
@@ -44,36 +44,36 @@ export function failureIn(run: Run, { wrong, eventOf, isSame, holds = {} }: Orig
 }
 
 /** The event after which a property of the history fails, by bisection; null if it fails for another reason. */
-function endOfHistory(run: Run, holds: (run: Run) => boolean): number | null {
-  const holdsFor = (length: number) =>
+function findFailingEvent(run: Run, holds: (run: Run) => boolean): number | null {
+  const holdsUpTo = (length: number) =>
     holds(new Run(run.protocol, { ...run, trace: run.trace, history: run.history.slice(0, length) }));
   let low = 0;
   let high = run.history.length;
   try {
-    if (!holdsFor(0)) return null;
+    if (!holdsUpTo(0)) return null;
     // Search back from the end in growing steps, to find a late change if the property changes several times.
     for (let step = 1; high - low > 1; step *= 2) {
       const middle = Math.max(high - step, (low + high) >> 1);
-      if (holdsFor(middle)) low = middle;
+      if (holdsUpTo(middle)) low = middle;
       else high = middle;
     }
   } catch {
     return null; // the property needs the whole history
   }
   const { client, at } = run.history[low]!;
-  return stepOf(run, client, at);
+  return findClientEvent(run, client, at);
 }
 
-function eventAt(run: Run, address: EventAddress): number {
+function findEvent(run: Run, address: EventAddress): number {
   if ("event" in address) return Math.max(0, Math.min(address.event, run.trace.length - 1));
-  if ("path" in address) return changeIn(run, address);
+  if ("path" in address) return findChange(run, address);
   const end = run.history.findLast(({ client, id }) => client === address.client && id === address.request);
   if (end === undefined) throw new Mistake("The run no longer has this operation. Choose another one.");
-  return stepOf(run, end.client, end.at);
+  return findClientEvent(run, end.client, end.at);
 }
 
 /** The first event of a client at this time. */
-function stepOf({ trace, names }: Run, client: string, time: number): number {
+function findClientEvent({ trace, names }: Run, client: string, time: number): number {
   const { at, node } = trace.events;
   let event = 0;
   while (
@@ -84,7 +84,7 @@ function stepOf({ trace, names }: Run, client: string, time: number): number {
   return event;
 }
 
-function changeIn(
+function findChange(
   { trace }: Run,
   { node, path, from, way }: Extract<EventAddress, { way: unknown }>,
 ): number {

@@ -19,7 +19,7 @@ const most = { size: 4_000_000, depth: 6, characters: 200 };
 /** The chart as data that JSON can represent. NaN and infinite numbers become null, and other values that JSON lacks become `{}`. */
 export function presentChart(chart: Fields): unknown {
   let room = most.size;
-  const copyOf = (value: unknown, depth: number): unknown => {
+  const copyValue = (value: unknown, depth: number): unknown => {
     room -= 8;
     if (value === null || value === undefined) return null;
     if (typeof value === "boolean") return value;
@@ -31,12 +31,12 @@ export function presentChart(chart: Fields): unknown {
     if (typeof value !== "object" || ArrayBuffer.isView(value) || depth === most.depth || room < 0) return {};
     if (Array.isArray(value)) {
       if (value.length * 8 > room) return (room = -1);
-      return Array.from(value, (item) => copyOf(item, depth + 1));
+      return Array.from(value, (item) => copyValue(item, depth + 1));
     }
     const entries = Object.entries(value).filter(([, item]) => item !== undefined);
     room -= entries.reduce((sum, [key]) => sum + key.length, 0);
-    return Object.fromEntries(entries.map(([key, item]) => [key, copyOf(item, depth + 1)]));
+    return Object.fromEntries(entries.map(([key, item]) => [key, copyValue(item, depth + 1)]));
   };
-  const copy = copyOf(chart, 0);
+  const copy = copyValue(chart, 0);
   return room < 0 ? { isTooLarge: true } : copy;
 }

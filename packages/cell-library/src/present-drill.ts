@@ -7,7 +7,7 @@ export function presentDrill(asked: object, present: (value: unknown) => DrillPi
   if ("survey" in asked) return asked.survey;
   const { variant, verdict } = asked as Asked;
   let mistake: unknown;
-  const drawn = <Part extends { readonly picture: unknown }>(part: Part) => {
+  const presentPart = <Part extends { readonly picture: unknown }>(part: Part) => {
     if (part.picture === null) return part;
     const picture = present(part.picture);
     mistake ??=
@@ -17,8 +17,8 @@ export function presentDrill(asked: object, present: (value: unknown) => DrillPi
     return { ...part, picture };
   };
   const data = {
-    variant: { ...drawn(variant), worked: drawn(variant.worked) },
-    verdict: verdict && { ...verdict, notes: verdict.notes.map(drawn) },
+    variant: { ...presentPart(variant), worked: presentPart(variant.worked) },
+    verdict: verdict && { ...verdict, notes: verdict.notes.map(presentPart) },
   };
   return mistake === undefined ? data : { mistake };
 }

@@ -15,10 +15,10 @@ import {
   shownRunOf,
   withHeartbeat,
 } from "@lightcone/simulation/parts";
-import { comparedRuns, originIn } from "./find-run.ts";
+import { getComparedRuns, findOrigin } from "./find-run.ts";
 import { isChart, presentChart } from "./present-chart.ts";
 import { presentDrill } from "./present-drill.ts";
-import { type Describer, withCallers } from "./run-events.ts";
+import { type Describer, addCallers } from "./run-events.ts";
 import { isFigure, presentFigure } from "./present-figure.ts";
 
 type Shown = { readonly type: string; readonly data: unknown };
@@ -51,7 +51,7 @@ function callViews(data: unknown, depth = 5): void {
 function recognize(value: unknown, describer?: Describer): Shown | null {
   if (!isObject(value)) return null;
   if (value["format"] === "lightcone-judgment")
-    return { type: "judgment", data: withCallers(withRunMarks(value), describer) };
+    return { type: "judgment", data: addCallers(addRunMarks(value), describer) };
   if (value["format"] === "lightcone-sketch") return { type: "sketch", data: value };
   if (value["format"] === "lightcone-drill")
     return { type: "drill", data: presentDrill(value, (picture) => present(picture, describer)) };
@@ -87,7 +87,7 @@ const mostCompared = 4;
 
 /** `{ runs: { name: run } }` is one scene in which the runs share a clock. */
 function presentRuns(value: unknown, meter?: Meter): Shown | null {
-  const runs = comparedRuns(value);
+  const runs = getComparedRuns(value);
   if (runs === null) return null;
   if (runs.length <= mostCompared)
     return {
@@ -99,17 +99,17 @@ function presentRuns(value: unknown, meter?: Meter): Shown | null {
 }
 
 /** Tells the page that it can open the run behind a history or a finding. */
-const runMark = (result: unknown) => originIn(result).run && { hasRun: true };
+const runMark = (result: unknown) => findOrigin(result).run && { hasRun: true };
 
-function withRunMarks(judgment: Fields): Fields {
+function addRunMarks(judgment: Fields): Fields {
   const { findings } = judgment;
-  const marked = (finding: unknown) => {
+  const markFinding = (finding: unknown) => {
     if (!isObject(finding)) return finding;
     if (isObject(finding["shows"]))
       return { ...finding, shows: { ...finding["shows"], ...runMark(finding) } };
-    return originIn(finding).rerun ? { ...finding, canRerun: true } : finding;
+    return findOrigin(finding).rerun ? { ...finding, canRerun: true } : finding;
   };
-  return Array.isArray(findings) ? { ...judgment, findings: findings.map(marked) } : judgment;
+  return Array.isArray(findings) ? { ...judgment, findings: findings.map(markFinding) } : judgment;
 }
 
 /** A verdict contains the transactions of its anomalies. Only a short history also becomes a table. */

@@ -2,11 +2,11 @@
 import { executeChain, type CellSource } from "@lightcone/runtime";
 import * as simulation from "@lightcone/simulation";
 import { beforeAll, expect, test } from "vitest";
-import { library, libraryOf, names } from "./library.ts";
+import { library, createLibrary, names } from "./library.ts";
 
 beforeAll(() => library.load(names));
 
-const onlySimulator = libraryOf({ "lightcone/simulation": simulation });
+const onlySimulator = createLibrary({ "lightcone/simulation": simulation });
 
 /** The value or the error of the last cell. */
 function run(cells: (string | Partial<CellSource>)[], used = library) {
@@ -84,7 +84,7 @@ test.each([
   });
 });
 
-test("an error names the home that is not loaded", () => {
+test("an error names the source module that is not loaded", () => {
   expect(run(['import { explore } from "lightcone"; explore'], onlySimulator).message).toBe(
     'The module "lightcone/checkers" is not loaded.',
   );

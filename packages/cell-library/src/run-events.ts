@@ -14,11 +14,11 @@ import {
 } from "@lightcone/simulation/parts";
 
 /** The runtime's functions that describe a stack and a value. */
-export type Describer = { callersIn(stack: string): readonly Place[]; inspect(value: unknown): string };
+export type Describer = { findCallers(stack: string): readonly Place[]; inspect(value: unknown): string };
 
 type Place = { readonly cell: string; readonly line: number };
 
-const eventOf = (
+const describeEvent = (
   { state, message, ...event }: NonNullable<Thrown["during"]>,
   { inspect }: Pick<Describer, "inspect">,
 ) => ({
@@ -28,10 +28,10 @@ const eventOf = (
 });
 
 /** The errors of a run that have become the status 500. The stack of a rejection may lack the `await` that threw it. */
-function handlerErrorsOf(value: unknown, { callersIn }: Describer) {
+function findHandlerErrors(value: unknown, { findCallers }: Describer) {
   const errors = value instanceof Run ? (value.trace?.handlerErrors ?? []) : [];
   return errors.map(({ node, message, site, isAwaited, error }) => {
-    const stack = callersIn(thrownOf(error, null).stack);
+    const stack = findCallers(thrownOf(error, null).stack);
     const last = [readSite(site ?? "") ?? []].flat();
     const places = isAwaited ? [...last, ...stack] : [...stack, ...last];
     return { node, message, places: places.map(({ cell, line }) => ({ cell, line })) };
@@ -43,16 +43,16 @@ let failedSweep: { readonly error: unknown; readonly count: number; repeat(): Su
 
 export const runEvents = {
   reportPrint,
-  handlerErrorsOf,
-  printsOf(value: unknown) {
+  findHandlerErrors,
+  findPrints(value: unknown) {
     if (!(value instanceof Run) || value.printCount === 0) return null;
     return { trace: value.trace, count: value.printCount, repeat: () => printsOf(value as Run) };
   },
   runningEvent(describer: Pick<Describer, "inspect">) {
     const step = runningStep();
-    return step && eventOf(step, describer);
+    return step && describeEvent(step, describer);
   },
-  exceptionOf(error: unknown, describer: Describer) {
+  explainException(error: unknown, describer: Describer) {
     const { during } = thrownOf(error);
     if (during === undefined) return null;
     const run = runOf(error);
@@ -68,18 +68,21 @@ export const runEvents = {
         summary.runs < ownSweep.count ? "The first seeds of the sweep" : "All seeds of the sweep";
       if (summary.runs > 0) pictures.push({ value: summary, caption });
     }
-    return { during: eventOf(during, describer), pictures };
+    return { during: describeEvent(during, describer), pictures };
   },
 };
 
 /** What a run that no cell shows has printed and thrown, such as one that a reader has changed. */
-export function outputOf(run: Run, describer: Describer | undefined): object {
+export function collectOutput(run: Run, describer: Describer | undefined): object {
   const prints = run.printCount > 0 && { prints: printsOf(run) };
-  const handlerErrors = describer ? handlerErrorsOf(run, describer) : [];
+  const handlerErrors = describer ? findHandlerErrors(run, describer) : [];
   if (run.exception === null) return { ...prints, ...(handlerErrors.length > 0 && { handlerErrors }) };
   const { error } = run.exception;
   const { text, stack, during } = thrownOf(error, run);
-  const exception = describer && { callers: describer.callersIn(stack), during: eventOf(during!, describer) };
+  const exception = describer && {
+    callers: describer.findCallers(stack),
+    during: describeEvent(during!, describer),
+  };
   return {
     ...prints,
     thrown: error instanceof Mistake ? error.message : text,
@@ -88,7 +91,7 @@ export function outputOf(run: Run, describer: Describer | undefined): object {
 }
 
 /** Replaces the `sweep` of a module with one that still throws, but lets the cell show the results of the other seeds. */
-export function withFailedSweeps(module: { readonly sweep: typeof sweep }, meter: Meter): typeof module {
+export function explainFailedSweeps(module: { readonly sweep: typeof sweep }, meter: Meter): typeof module {
   return {
     ...module,
     sweep(protocol, options, range) {
@@ -123,17 +126,17 @@ function mergeWhilePossible(count: number, summaryAt: (index: number) => Summary
 }
 
 /** A judgment whose exceptions have lines of cells instead of the engine's stacks. */
-export function withCallers(
+export function addCallers(
   judgment: Readonly<Record<string, unknown>>,
   describer: Describer | undefined,
 ): unknown {
   const { findings } = judgment;
   if (!Array.isArray(findings) || describer === undefined) return judgment;
-  const located = (finding: unknown) => {
+  const locateFinding = (finding: unknown) => {
     if (!isRecord(finding) || !isRecord(finding["thrown"])) return finding;
     const { stack, during } = finding["thrown"] as Thrown;
-    const callers = describer.callersIn(stack);
-    return { ...finding, thrown: { callers, ...(during && { during: eventOf(during, describer) }) } };
+    const callers = describer.findCallers(stack);
+    return { ...finding, thrown: { callers, ...(during && { during: describeEvent(during, describer) }) } };
   };
-  return { ...judgment, findings: findings.map(located) };
+  return { ...judgment, findings: findings.map(locateFinding) };
 }

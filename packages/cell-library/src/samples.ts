@@ -60,7 +60,7 @@ console.log(storyOf(run));
  * A sweep of a protocol whose names and states are its own. An engine that had seen only one protocol would optimize the
  * kernel for that one, and start over with the reader's.
  */
-const sweepOf = (
+const createSweepSample = (
   kind: number,
 ) => `import { defineProtocol, effects, sweep, synchronous, systemModel } from "lightcone/simulation";
 
@@ -84,5 +84,5 @@ sweep(protocol, { nodes: ${kind % 2 === 0 ? 3 : '["B", "C", "D"]'}, model }, { f
  * code, which would be wasted on most cells.
  */
 export const samplesByWord: Readonly<Record<string, readonly string[]>> = {
-  sweep: Array.from({ length: 8 }, (_, kind) => sweepOf(kind)),
+  sweep: Array.from({ length: 8 }, (_, kind) => createSweepSample(kind)),
 };

@@ -2,7 +2,7 @@
 /** A class that has answered three drills of our course. In each drill, a student gets one variant wrong and three right. */
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { assignedSeed } from "@lightcone/notebook/exercises";
+import { deriveAssignedSeed } from "@lightcone/notebook/exercises";
 import { save } from "./generated-course.mjs";
 
 const files = [
@@ -49,7 +49,7 @@ export async function writeDrillClass(folder, count) {
 /** @param {Awaited<ReturnType<typeof loadDrill>>} loaded @param {string} student */
 function workOn({ id, drill }, student) {
   const tries = [1, 2, 3, 4].map((number) => {
-    const seed = assignedSeed("week", id, { student, number });
+    const seed = deriveAssignedSeed("week", id, { student, number });
     const { fingerprint, key } = drill.variant(seed);
     const isRight = number > 1;
     return { number, student, seed, hash: "", fingerprint, answer: isRight ? key : {}, isRight };

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtFile } from "@lightcone/authoring/built";
-import { rootSource, rootValues } from "@lightcone/notebook/root-module";
+import { generateRootSource, rootValues } from "@lightcone/notebook/root-module";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 import { moduleOptions } from "./user-modules.ts";
@@ -13,7 +13,7 @@ const exportsIn = (source: string) =>
 
 test("the entry point has the same names, from the same modules, as the root of cells", async () => {
   const source = readFileSync(join(import.meta.dirname, "root.ts"), "utf8");
-  expect(exportsIn(source.replaceAll("@lightcone/", "lightcone/"))).toEqual(exportsIn(rootSource()));
+  expect(exportsIn(source.replaceAll("@lightcone/", "lightcone/"))).toEqual(exportsIn(generateRootSource()));
   const root = await import(builtFile("index"));
   expect(Object.keys(root).sort()).toEqual(rootValues.toSorted());
   for (const [name, module] of [

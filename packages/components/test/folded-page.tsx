@@ -1,6 +1,6 @@
 /** A figure with a slider, and two setup cells, of which it uses one. The page's name is the kind of its recorded output. */
 import { greeting } from "@lightcone/notebook-files/test/greeting";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { Cell, Notebook, Slider } from "../src/index.ts";
 import { inputs } from "./examples/inputs.ts";
 import { cellOf, resultOf, valueOf } from "./examples/lesson.ts";
@@ -25,7 +25,7 @@ const lesson = {
   cells,
   inputs: [{ ...inputs[0]!, cell: "figure" }],
   silentCells: ["used", "unused"],
-  ancestors: { used: [], figure: [inputId("delta"), "used"], unused: [] },
+  ancestors: { used: [], figure: [toInputId("delta"), "used"], unused: [] },
 };
 
 const outputOf = (kind: string) =>

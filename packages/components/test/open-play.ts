@@ -1,7 +1,7 @@
 import { playerMessages } from "@lightcone/base";
 import { library } from "@lightcone/cell-library";
 import * as notebook from "@lightcone/notebook";
-import { inputCell } from "@lightcone/notebook/inputs";
+import { createInputCell } from "@lightcone/notebook/inputs";
 import { executeChain } from "@lightcone/runtime";
 import { vi } from "vitest";
 import type { CellResult, RunRequest } from "../src/session/result.ts";
@@ -35,7 +35,7 @@ const pictureIn = ({ outputs }: CellResult) => outputs.find((output) => output.k
 
 function recordingOf(cell: string): CellResult {
   const cells = gameCells.filter(({ id }) => ["courier", "network", cell].includes(id));
-  return execute({ chain: [inputCell(input), ...cells], seed: 1, budget: 100_000 });
+  return execute({ chain: [createInputCell(input), ...cells], seed: 1, budget: 100_000 });
 }
 
 /** What outlasts a reload. With `faults`, the page is a notebook. */

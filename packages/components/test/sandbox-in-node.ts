@@ -6,7 +6,7 @@ import type { CellResult, RunRequest } from "../src/session/result.ts";
 
 /** Cells in these tests may roll a die, which costs one event. An object with `findings` is a judgment. */
 const library: Library = {
-  doors: (meter) => ({
+  modules: (meter) => ({
     dice: {
       roll: () => {
         meter.spend(1);
@@ -22,31 +22,31 @@ const library: Library = {
  * it before. As in the browser, each run has a new realm, except for runs that follow an input, which share one.
  */
 export function sandboxInNode(): Sandbox & { crash(): void } {
-  let resident: { readonly realm: Realm; readonly warmRealm: WarmRealm } | null = null;
+  let warmWorker: { readonly realm: Realm; readonly warmRealm: WarmRealm } | null = null;
   let end: ((kind: "stopped" | "crashed") => void) | null = null;
 
-  const execute = (request: RunRequest, isResident: boolean) => {
-    if (!isResident) return executeChain(request, { library, realm: freshRealm() });
-    if (resident === null) {
+  const execute = (request: RunRequest, isWarmWorker: boolean) => {
+    if (!isWarmWorker) return executeChain(request, { library, realm: freshRealm() });
+    if (warmWorker === null) {
       const realm = freshRealm();
-      resident = { realm, warmRealm: openWarmRealm(library, realm) };
+      warmWorker = { realm, warmRealm: openWarmRealm(library, realm) };
     }
-    resident.warmRealm.prepared.restore();
-    return executeChain(request, { library, ...resident });
+    warmWorker.warmRealm.prepared.restore();
+    return executeChain(request, { library, ...warmWorker });
   };
-  const start = (request: RunRequest, isResident: boolean) => {
+  const start = (request: RunRequest, isWarmWorker: boolean) => {
     end?.("stopped");
-    if (!isResident) resident = null;
+    if (!isWarmWorker) warmWorker = null;
     return new Promise<CellResult>((resolve) => {
       const mine = (kind: "stopped" | "crashed") => {
-        end = resident = null;
+        end = warmWorker = null;
         resolve(failure(request.chain.at(-1)!.id, { kind, line: null, column: null }));
       };
       end = mine;
       setImmediate(() => {
         if (end !== mine) return;
         end = null;
-        resolve(execute(request, isResident));
+        resolve(execute(request, isWarmWorker));
       });
     });
   };

@@ -11,4 +11,4 @@ const hang = () => wait(new Int32Array(new Memory({ initial: 1, maximum: 1, shar
 const loaded = openEntryPoints({ "lightcone/simulation": { half: (n: number) => n / 2, hang } });
 
 // A cell shows a picture with a value like `{ picture: { type, data } }`.
-startWorker({ doors: () => loaded, present: (value) => Object(value).picture ?? null });
+startWorker({ modules: () => loaded, present: (value) => Object(value).picture ?? null });

@@ -1,26 +1,26 @@
 import type { Import, ImportedName } from "./imports.ts";
-import { homeOf, rootHomes, rootModule, rootValues } from "./root-module.ts";
+import { findSourceModule, sourceModules, rootModule, rootValues } from "./root-module.ts";
 import type { CellProblem } from "./rules.ts";
 import { adviseRenaming, isFormerName } from "./former-names.ts";
 
 /**
  * The first import of an answer that is not allowed; null if there is none. `import type` brings no code, so it is always allowed.
- * A name of the root is allowed exactly if it is allowed from its home.
+ * A name of the root is allowed exactly if it is allowed from its source module.
  * @param allowed Whole modules, or some of their names in the form `"MODULE: one, two"`.
  */
-export function forbiddenImport(
+export function findForbiddenImport(
   source: string,
   imports: readonly Import[],
   allowed: readonly string[],
 ): CellProblem | null {
   const permits = allowed.map(readPermit);
-  const atHomes = permits.flatMap(permitsAtHomes);
+  const atHomes = permits.flatMap(expandRootPermit);
   for (const statement of imports) {
     if (isOfTypes(statement, source)) continue;
     const what =
       statement.module === rootModule
-        ? forbiddenRootName(statement, source, atHomes)
-        : forbiddenPart(statement, atHomes);
+        ? findForbiddenRootName(statement, source, atHomes)
+        : findForbiddenPart(statement, atHomes);
     if (what === null) continue;
     const listed = permits
       .map(({ module, names }) => `${names ? `{ ${names.join(", ")} } from ` : ""}"${module}"`)
@@ -45,19 +45,19 @@ function readPermit(text: string): Permit {
   return { module: module.trim(), names: names?.split(",").map((name) => name.trim()) };
 }
 
-/** A permit for names of the root becomes permits for the same names at their homes. */
-function permitsAtHomes(permit: Permit): Permit[] {
+/** A permit for names of the root becomes permits for the same names at their source modules. */
+function expandRootPermit(permit: Permit): Permit[] {
   if (permit.module !== rootModule) return [permit];
-  return rootHomes
+  return sourceModules
     .map((module) => ({
       module,
-      names: (permit.names ?? rootValues).filter((name) => homeOf(name) === module),
+      names: (permit.names ?? rootValues).filter((name) => findSourceModule(name) === module),
     }))
     .filter(({ names }) => names.length > 0);
 }
 
 /** `import * as all` needs permits for all values. A name that the root lacks is left to the runtime, which reports it. */
-function forbiddenRootName(
+function findForbiddenRootName(
   { names, start, end }: Import,
   source: string,
   permits: readonly Permit[],
@@ -67,15 +67,15 @@ function forbiddenRootName(
   );
   const isForbidden = (name: ImportedName): boolean => {
     if (name.imported === "*") return rootValues.some((imported) => isForbidden({ ...name, imported }));
-    const module = homeOf(name.imported);
+    const module = findSourceModule(name.imported);
     if (module === undefined || (name.isTypeOnly && declaredTypes.has(name.imported))) return false;
-    return forbiddenPart({ module, names: [name] }, permits) !== null;
+    return findForbiddenPart({ module, names: [name] }, permits) !== null;
   };
   const found = names.find(isForbidden);
   return found ? `\`${found.imported}\` from "${rootModule}"` : null;
 }
 
-function forbiddenPart(
+function findForbiddenPart(
   { module, names }: Pick<Import, "module" | "names">,
   permits: readonly Permit[],
 ): string | null {

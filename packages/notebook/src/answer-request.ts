@@ -1,6 +1,6 @@
 /** The request that judges the answer to an exercise. The page of an assignment, `check` and `grade` all run this. */
-import { environment, judgingOrder, withTest, type Piece } from "./exercises/environment.ts";
-import { notebook, type Notebook } from "./notebook.ts";
+import { getVisibleSources, orderForJudging, insertTest, type Piece } from "./exercises/environment.ts";
+import { createNotebook, type Notebook } from "./notebook.ts";
 import type { CellText } from "./private-names.ts";
 
 export type ExerciseTest = {
@@ -32,26 +32,26 @@ export type AnswerRequest = {
   readonly budget: number;
 };
 
-const withAnswer = (pieces: readonly Piece[], id: string, source: string): Piece[] =>
+const insertAnswer = (pieces: readonly Piece[], id: string, source: string): Piece[] =>
   pieces.map((piece) =>
     piece.id === id ? { id, source, original: piece.original ?? piece.source, scene: piece.scene } : piece,
   );
 
 /** The code of a lesson, with the answer in its place and the test after it. */
-export const answerNotebook = (
+export const createAnswerNotebook = (
   pieces: readonly Piece[],
   { id, test }: ExerciseTest,
   answer: string,
-): Notebook => notebook(withTest(environment(withAnswer(pieces, id, answer), id), id, test));
+): Notebook => createNotebook(insertTest(getVisibleSources(insertAnswer(pieces, id, answer), id), id, test));
 
-export function answerRequest(
+export function createAnswerRequest(
   pieces: readonly Piece[],
   exercise: ExerciseTest,
   answer: string,
 ): AnswerRequest {
   const { seed, budget, id, imports, forbids } = exercise;
-  const { cells, chainOf } = answerNotebook(pieces, exercise, answer);
-  const chain = judgingOrder(chainOf, id).map((each) => {
+  const { cells, getChain } = createAnswerNotebook(pieces, exercise, answer);
+  const chain = orderForJudging(getChain, id).map((each) => {
     const { source, privateNames } = cells.find((cell) => cell.id === each)!;
     return {
       id: each,
@@ -76,7 +76,7 @@ export type JudgingPlan = {
 };
 
 /** Judges without any secret solution: `uses` has the student's own answers to other graded exercises, by their ids. */
-export function judgingPlan(
+export function planJudging(
   { pieces, graded }: PublishedCode,
   exercise: ExerciseTest,
   answer: string,
@@ -85,12 +85,12 @@ export function judgingPlan(
   const others = graded.filter(({ id }) => id !== exercise.id);
   const own = others
     .filter(({ id }) => Object.hasOwn(uses, id))
-    .reduce((all, { id }) => withAnswer(all, id, uses[id]!), withAnswer(pieces, exercise.id, answer));
-  const request = answerRequest(own, exercise, answer);
+    .reduce((all, { id }) => insertAnswer(all, id, uses[id]!), insertAnswer(pieces, exercise.id, answer));
+  const request = createAnswerRequest(own, exercise, answer);
   const earlier = others.flatMap((other) => {
     const used = request.chain.find(({ id }) => id === other.id);
     const error = `This answer builds on the exercise “${other.title}”, which must pass first.`;
-    return used ? [{ id: other.id, request: answerRequest(own, other, used.source), error }] : [];
+    return used ? [{ id: other.id, request: createAnswerRequest(own, other, used.source), error }] : [];
   });
   return { earlier, request };
 }

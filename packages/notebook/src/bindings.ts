@@ -1,59 +1,61 @@
 import type { Kind } from "./names.ts";
-import { child, children, nameOf, type Node } from "./syntax.ts";
+import { getChild, getChildren, getName, type Node } from "./syntax.ts";
 
 /** A name that a piece of syntax declares. `node` is the identifier. */
 export type Binding = { readonly name: string; readonly kind: Kind; readonly node: Node };
 
 const bind = (node: Node | null, kind: Kind): Binding[] =>
-  node === null ? [] : [{ name: nameOf(node), kind, node }];
+  node === null ? [] : [{ name: getName(node), kind, node }];
 
 /**
  * The names that a pattern declares. A pattern is a parameter, the left side of a declaration, or the parameter of
  * `catch`.
  */
-export function boundByPattern(pattern: Node | null): Binding[] {
+export function findPatternBindings(pattern: Node | null): Binding[] {
   switch (pattern?.type) {
     case "Identifier":
       return bind(pattern, "value");
     case "ObjectPattern":
-      return children(pattern, "properties").flatMap((property) =>
-        boundByPattern(property.type === "Property" ? child(property, "value") : property),
+      return getChildren(pattern, "properties").flatMap((property) =>
+        findPatternBindings(property.type === "Property" ? getChild(property, "value") : property),
       );
     case "ArrayPattern":
-      return children(pattern, "elements").flatMap(boundByPattern);
+      return getChildren(pattern, "elements").flatMap(findPatternBindings);
     case "AssignmentPattern":
-      return boundByPattern(child(pattern, "left"));
+      return findPatternBindings(getChild(pattern, "left"));
     case "RestElement":
-      return boundByPattern(child(pattern, "argument"));
+      return findPatternBindings(getChild(pattern, "argument"));
     case "TSParameterProperty":
-      return boundByPattern(child(pattern, "parameter"));
+      return findPatternBindings(getChild(pattern, "parameter"));
     default:
       return [];
   }
 }
 
-export const boundByVariables = (declaration: Node): Binding[] =>
-  children(declaration, "declarations").flatMap((declarator) => boundByPattern(child(declarator, "id")));
+export const findVariableBindings = (declaration: Node): Binding[] =>
+  getChildren(declaration, "declarations").flatMap((declarator) =>
+    findPatternBindings(getChild(declarator, "id")),
+  );
 
 /**
  * The names that a list of statements declares in its own block. `var` is not included, because it belongs to the
  * function.
  */
-export const boundByStatements = (statements: readonly Node[]): Binding[] =>
+export const findBlockBindings = (statements: readonly Node[]): Binding[] =>
   statements.flatMap((statement) => {
     switch (statement.type) {
       case "VariableDeclaration":
-        return statement["kind"] === "var" ? [] : boundByVariables(statement);
+        return statement["kind"] === "var" ? [] : findVariableBindings(statement);
       case "FunctionDeclaration":
-        return bind(child(statement, "id"), "value");
+        return bind(getChild(statement, "id"), "value");
       case "ClassDeclaration":
       case "TSEnumDeclaration":
-        return bind(child(statement, "id"), "both");
+        return bind(getChild(statement, "id"), "both");
       case "TSInterfaceDeclaration":
       case "TSTypeAliasDeclaration":
-        return bind(child(statement, "id"), "type");
+        return bind(getChild(statement, "id"), "type");
       case "ImportDeclaration":
-        return children(statement, "specifiers").flatMap((one) => bind(child(one, "local"), "both"));
+        return getChildren(statement, "specifiers").flatMap((one) => bind(getChild(one, "local"), "both"));
       default:
         return [];
     }
@@ -76,18 +78,20 @@ const statementsUnder: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The names of each `var` in these statements. Nested functions are not searched. */
-export const hoisted = (statements: readonly Node[]): Binding[] =>
+export const findHoistedBindings = (statements: readonly Node[]): Binding[] =>
   statements.flatMap((statement) =>
     statement.type === "VariableDeclaration" && statement["kind"] === "var"
-      ? boundByVariables(statement)
-      : (statementsUnder[statement.type] ?? []).flatMap((property) => hoisted(children(statement, property))),
+      ? findVariableBindings(statement)
+      : (statementsUnder[statement.type] ?? []).flatMap((property) =>
+          findHoistedBindings(getChildren(statement, property)),
+        ),
   );
 
 /** The type parameters that a node declares, as in `<T, U extends T>`. */
-export const boundByTypeParameters = (node: Node): Binding[] => {
-  const declaration = child(node, "typeParameters");
-  return declaration === null ? [] : children(declaration, "params").flatMap(boundByTypeParameter);
+export const findTypeParameterBindings = (node: Node): Binding[] => {
+  const declaration = getChild(node, "typeParameters");
+  return declaration === null ? [] : getChildren(declaration, "params").flatMap(bindTypeParameter);
 };
 
 /** The `T` in `<T>`, `[T in ...]` or `infer T`. The node itself contains the name. */
-export const boundByTypeParameter = (parameter: Node): Binding[] => bind(parameter, "type");
+export const bindTypeParameter = (parameter: Node): Binding[] => bind(parameter, "type");

@@ -17,7 +17,7 @@ export type NotebookCell = {
 export type Definitions = ReadonlyMap<string, Definition>;
 export type Definition = { readonly cell: string; readonly declaration: Declaration };
 
-export function definitionsOf(cells: readonly NotebookCell[]): Definitions {
+export function indexDefinitions(cells: readonly NotebookCell[]): Definitions {
   const definitions = new Map<string, Definition>();
   for (const { id, shares } of cells)
     for (const declaration of shares)
@@ -26,7 +26,7 @@ export function definitionsOf(cells: readonly NotebookCell[]): Definitions {
 }
 
 /** The definition that a reference uses; null if no cell defines the name with this meaning. */
-export function definitionFor(
+export function resolveReference(
   use: { readonly name: string; readonly meaning: Meaning },
   definitions: Definitions,
 ): Definition | null {

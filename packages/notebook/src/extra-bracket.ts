@@ -4,7 +4,7 @@
  */
 import type { CellProblem } from "./rules.ts";
 import { parseProgram } from "./syntax.ts";
-import { closings, type Token, tokensOf } from "./tokens.ts";
+import { closings, type Token, listTokens } from "./tokens.ts";
 
 const kinds: Readonly<Record<string, { readonly name: string; readonly opening: string }>> = {
   "}": { name: "brace", opening: "{" },
@@ -18,27 +18,27 @@ const mostSuspects = 100;
 const mostRepairs = 12;
 
 /** The first extra closing bracket; null if there is none, or if another mistake comes first. */
-export function extraBracketIn(source: string): CellProblem | null {
-  const tokens = tokensOf(source);
-  const surpluses = Object.keys(kinds).map((closing) => surplusOf(closing, tokens));
+export function findExtraBracket(source: string): CellProblem | null {
+  const tokens = listTokens(source);
+  const surpluses = Object.keys(kinds).map((closing) => countSurplus(closing, tokens));
   const extras = surpluses.reduce((sum, surplus) => sum + surplus);
   if (extras === 0 || extras > mostExtras || surpluses.some((surplus) => surplus < 0)) return null;
-  const error = errorIn(source);
+  const error = findSyntaxError(source);
   if (error === null) return null;
 
   const repairs: Token[][] = [];
-  for (const removed of repairsOf(tokens)) {
-    if (errorIn(without(removed, source)) === null) return problemAt(removed);
+  for (const removed of generateRepairs(tokens)) {
+    if (findSyntaxError(maskBrackets(removed, source)) === null) return createProblem(removed);
     if (repairs.push(removed) === mostRepairs) break;
   }
   // The code has a second mistake, or lacks an opening bracket.
   const [likeliest] = repairs;
   if (likeliest === undefined) return null;
-  const getsFurther = errorIn(without(likeliest, source))!.pos > error.pos;
-  return getsFurther || source.startsWith("return", error.pos) ? problemAt(likeliest) : null;
+  const getsFurther = findSyntaxError(maskBrackets(likeliest, source))!.pos > error.pos;
+  return getsFurther || source.startsWith("return", error.pos) ? createProblem(likeliest) : null;
 }
 
-function problemAt(removed: readonly Token[]): CellProblem {
+function createProblem(removed: readonly Token[]): CellProblem {
   const { text, line, column } = removed.toSorted((a, b) => a.offset - b.offset)[0]!;
   const { name, opening } = kinds[text]!;
   return {
@@ -49,15 +49,15 @@ function problemAt(removed: readonly Token[]): CellProblem {
   };
 }
 
-const surplusOf = (closing: string, tokens: readonly Token[]) =>
+const countSurplus = (closing: string, tokens: readonly Token[]) =>
   tokens.filter(({ text }) => text === closing).length -
   tokens.filter(({ text }) => closings[text] === closing).length;
 
 /** The sets of closing brackets without which all others have partners. Those that fit the indentation come first. */
-function* repairsOf(tokens: readonly Token[], depth = 0): Generator<Token[]> {
-  const [stray] = pair(tokens).strays;
+function* generateRepairs(tokens: readonly Token[], depth = 0): Generator<Token[]> {
+  const [stray] = pairBrackets(tokens).strays;
   if (stray === undefined) return yield [];
-  const inSurplus = Object.keys(kinds).filter((closing) => surplusOf(closing, tokens) > 0);
+  const inSurplus = Object.keys(kinds).filter((closing) => countSurplus(closing, tokens) > 0);
   const suspects = tokens
     .filter(({ text, offset }) => inSurplus.includes(text) && offset <= stray.offset)
     .slice(-mostSuspects)
@@ -65,17 +65,17 @@ function* repairsOf(tokens: readonly Token[], depth = 0): Generator<Token[]> {
   const ranked = suspects
     .map((suspect) => {
       const rest = tokens.filter((token) => token !== suspect);
-      return { suspect, rest, ...pair(rest) };
+      return { suspect, rest, ...pairBrackets(rest) };
     })
     .filter(({ strays: [next] }) => next === undefined || next.offset > stray.offset)
     .sort((a, b) => a.strays.length - b.strays.length || a.misfits - b.misfits);
   // Only the first choice has alternatives, so that the search stays short.
   for (const { suspect, rest } of ranked.slice(0, depth === 0 ? mostRepairs : 1))
-    for (const others of repairsOf(rest, depth + 1)) yield [suspect, ...others];
+    for (const others of generateRepairs(rest, depth + 1)) yield [suspect, ...others];
 }
 
 /** `strays` are closing brackets without a partner, and `misfits` counts the lines whose indentation contradicts the pairs. */
-function pair(tokens: readonly Token[]): { strays: Token[]; misfits: number } {
+function pairBrackets(tokens: readonly Token[]): { strays: Token[]; misfits: number } {
   const open: Token[] = [];
   const strays: Token[] = [];
   let misfits = 0;
@@ -97,10 +97,10 @@ function pair(tokens: readonly Token[]): { strays: Token[]; misfits: number } {
 }
 
 /** Spaces take their places, so that offsets stay the same. */
-const without = (removed: readonly Token[], source: string) =>
+const maskBrackets = (removed: readonly Token[], source: string) =>
   removed.reduce((text, { offset }) => `${text.slice(0, offset)} ${text.slice(offset + 1)}`, source);
 
-function errorIn(source: string): { readonly pos: number } | null {
+function findSyntaxError(source: string): { readonly pos: number } | null {
   try {
     parseProgram(source);
     return null;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { answerInFile } from "./exercises/answer-file.ts";
-import { hashOf } from "./exercises/hash.ts";
+import { readAnswerFile } from "./exercises/answer-file.ts";
+import { hashText } from "./exercises/hash.ts";
 import { matchesHash, renameAnswerImports, renameImports } from "./former-names.ts";
 
 /** `NAME` stands for the beginning of a module's name. */
@@ -52,7 +52,7 @@ test("finds an import at the end of a long answer", () => {
 });
 
 test("a hash of code with the former names still matches, unless the code has changed", () => {
-  expect([former, present, `${former};`].map((code) => matchesHash(present, hashOf(code)))).toEqual([
+  expect([former, present, `${former};`].map((code) => matchesHash(present, hashText(code)))).toEqual([
     true,
     true,
     false,
@@ -62,16 +62,17 @@ test("a hash of code with the former names still matches, unless the code has ch
 test("the hash of an answer follows it, unless the answer was edited", () => {
   const rename = (hash: string) =>
     renameAnswerImports({ exercise: "a", answer: former, uses: { b: former }, cells: [{ id: "a", hash }] });
-  expect(rename(hashOf(former))).toEqual({
+  expect(rename(hashText(former))).toEqual({
     exercise: "a",
     answer: present,
     uses: { b: present },
-    cells: [{ id: "a", hash: hashOf(present) }],
+    cells: [{ id: "a", hash: hashText(present) }],
   });
   expect(rename("other").cells[0].hash).toBe("other");
 });
 
 test("a lab opens a file of code and a receipt with today's names", () => {
   const receipt = JSON.stringify({ format: "lightcone-receipt", lesson: "labs/a", answer: former });
-  for (const text of [former, receipt]) expect(answerInFile("file", text, "a")).toEqual({ answer: present });
+  for (const text of [former, receipt])
+    expect(readAnswerFile("file", text, "a")).toEqual({ answer: present });
 });

@@ -1,6 +1,6 @@
 /** Releases before 2.0 also let code write `@lightcone/simulation` for `lightcone/simulation`. Stored code still has such imports. */
-import { hashOf } from "./exercises/hash.ts";
-import { tokens } from "./patterns/tokens.ts";
+import { hashText } from "./exercises/hash.ts";
+import { tokenize } from "./patterns/tokens.ts";
 
 const formerPrefix = "@lightcone/";
 
@@ -18,7 +18,7 @@ export function renameImports(source: string): string {
   let renamed = "";
   /** The end of the code so far, without comments. */
   let before = "";
-  for (const { kind, text } of tokens(source, Infinity)) {
+  for (const { kind, text } of tokenize(source, Infinity)) {
     const isSpecifier =
       kind === "string" && isFormerName(text.slice(1)) && beforeSpecifier.test(before.trimEnd());
     renamed += isSpecifier ? text.replace("@", "") : text;
@@ -31,7 +31,7 @@ export function renameImports(source: string): string {
 /** Whether a stored hash is that of this code, with today's names of modules or with the former ones. */
 export function matchesHash(source: string, hash: string | undefined): boolean {
   const former = source.replaceAll(/(["'])lightcone\//g, `$1${formerPrefix}`);
-  return hash === hashOf(source) || hash === hashOf(former);
+  return hash === hashText(source) || hash === hashText(former);
 }
 
 type Answer = {
@@ -49,9 +49,9 @@ export function renameAnswerImports<Given extends Answer>(given: Given): Given {
     renamed.uses = Object.fromEntries(uses);
   }
   if (given.cells) {
-    const hash = hashOf(given.answer);
+    const hash = hashText(given.answer);
     renamed.cells = given.cells.map((cell) =>
-      cell.id === given.exercise && cell.hash === hash ? { ...cell, hash: hashOf(renamed.answer) } : cell,
+      cell.id === given.exercise && cell.hash === hash ? { ...cell, hash: hashText(renamed.answer) } : cell,
     );
   }
   return renamed;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { editOfRules } from "./game-rules.ts";
+import { findRuleEdit } from "./game-rules.ts";
 
 const original = `const copies = 1;
 const duty = { text: "Answer.", atEnd: (end) => end.ok };
@@ -18,7 +18,7 @@ test.each([
   ["duty } })", "duty } }).drawn({ goal: easy })", "game", true],
 ])("replacing %j by %j, if the round's cell is %s, changes the rules: %s", (before, after, cell, changes) => {
   const edit = { id: "game", original, source: original.replace(before, after) };
-  expect(editOfRules([edit], cell)).toBe(changes ? edit : undefined);
+  expect(findRuleEdit([edit], cell)).toBe(changes ? edit : undefined);
 });
 
 test.each([
@@ -27,5 +27,5 @@ test.each([
   ["run(1).drawn({ ...games.hard, check: () => ok });", true],
 ])("%j draws another game: %s", (source, changes) => {
   const edit = { id: "game", original: "run(1).drawn(games.hard);", source };
-  expect(editOfRules([edit], "game")).toBe(changes ? edit : undefined);
+  expect(findRuleEdit([edit], "game")).toBe(changes ? edit : undefined);
 });

@@ -1,6 +1,6 @@
 /** Finds edits that change the rules of a game, and so cannot count as a repair. It guards against mistakes, not against fraud. */
-import { keyOf } from "./handlers/values.ts";
-import { child, children, nameOf, type Node, parseProgram } from "./syntax.ts";
+import { getKey } from "./handlers/values.ts";
+import { getChild, getChildren, getName, type Node, parseProgram } from "./syntax.ts";
 
 type Edit = {
   readonly id: string;
@@ -14,25 +14,25 @@ type Edit = {
  * The first edit that changes a goal, a duty, or the buttons, checks and cases beside a goal, or that draws another game. If a second round names another
  * cell to repair, all code of a goal's cell or a setup cell counts, because it usually has the model and the goal's helper functions.
  */
-export function editOfRules(edits: readonly Edit[], repairCell: string | undefined): Edit | undefined {
+export function findRuleEdit(edits: readonly Edit[], repairCell: string | undefined): Edit | undefined {
   return edits.find(({ id, original, source, isSetup }) => {
-    const before = programOf(original);
-    const after = programOf(source);
+    const before = tryParse(original);
+    const after = tryParse(source);
     if (before === null || after === null) return false; // the run reports the syntax error
-    const rules = rulesIn(before);
+    const rules = findRules(before);
     const isAllRules = (isSetup || rules.length > 0) && repairCell !== undefined && id !== repairCell;
-    if (isAllRules) return shapeOf(before) !== shapeOf(after);
-    const pictures = namedPicturesIn(after);
-    const keepsPictures = namedPicturesIn(before).every((picture) => pictures.includes(picture));
-    return !keepsPictures || shapeOf(rules) !== shapeOf(rulesIn(after));
+    if (isAllRules) return normalizeNodes(before) !== normalizeNodes(after);
+    const pictures = findNamedPictures(after);
+    const keepsPictures = findNamedPictures(before).every((picture) => pictures.includes(picture));
+    return !keepsPictures || normalizeNodes(rules) !== normalizeNodes(findRules(after));
   });
 }
 
 /** Whether an edit changes more than the layout and the comments. */
 export const changesCode = ({ original, source }: Edit): boolean =>
-  shapeOf(programOf(original)) !== shapeOf(programOf(source));
+  normalizeNodes(tryParse(original)) !== normalizeNodes(tryParse(source));
 
-function programOf(source: string): Node | null {
+function tryParse(source: string): Node | null {
   try {
     return parseProgram(source);
   } catch {
@@ -40,28 +40,29 @@ function programOf(source: string): Node | null {
   }
 }
 
-function rulesIn(node: Node): Node[] {
-  const properties = node.type === "ObjectExpression" ? children(node, "properties") : [];
-  const withKey = (...keys: string[]) =>
-    properties.filter((property) => keys.includes(keyOf(property) ?? ""));
-  const isTask = withKey("text").length > 0 && withKey("repair", "solution").length > 0;
-  if (isTask || withKey("atEnd", "duty").length > 0) return [node];
-  if (withKey("goal").length > 0) return withKey("goal", "moves", "checks", "cases");
-  return Object.keys(node).flatMap((key) => children(node, key).flatMap(rulesIn));
+function findRules(node: Node): Node[] {
+  const properties = node.type === "ObjectExpression" ? getChildren(node, "properties") : [];
+  const filterByKey = (...keys: string[]) =>
+    properties.filter((property) => keys.includes(getKey(property) ?? ""));
+  const isTask = filterByKey("text").length > 0 && filterByKey("repair", "solution").length > 0;
+  if (isTask || filterByKey("atEnd", "duty").length > 0) return [node];
+  if (filterByKey("goal").length > 0) return filterByKey("goal", "moves", "checks", "cases");
+  return Object.keys(node).flatMap((key) => getChildren(node, key).flatMap(findRules));
 }
 
 /** In `run.drawn(games.first)`, the name chooses the goal. */
-function namedPicturesIn(node: Node): string[] {
-  const callee = child(node, "callee");
-  const given = callee && nameOf(child(callee, "property")) === "drawn" ? children(node, "arguments") : [];
+function findNamedPictures(node: Node): string[] {
+  const callee = getChild(node, "callee");
+  const given =
+    callee && getName(getChild(callee, "property")) === "drawn" ? getChildren(node, "arguments") : [];
   return [
-    ...given.filter(({ type }) => type === "Identifier" || type === "MemberExpression").map(shapeOf),
-    ...Object.keys(node).flatMap((key) => children(node, key).flatMap(namedPicturesIn)),
+    ...given.filter(({ type }) => type === "Identifier" || type === "MemberExpression").map(normalizeNodes),
+    ...Object.keys(node).flatMap((key) => getChildren(node, key).flatMap(findNamedPictures)),
   ];
 }
 
 const layout = new Set(["start", "end", "loc", "raw", "extra"]);
 
 /** The same text for code that differs only in its layout and comments. */
-const shapeOf = (code: Node | readonly Node[] | null): string =>
+const normalizeNodes = (code: Node | readonly Node[] | null): string =>
   JSON.stringify(code, (key, value) => (layout.has(key) || typeof value === "bigint" ? undefined : value));

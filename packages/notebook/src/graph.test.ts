@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { chain, cycles, dependents } from "./graph.ts";
+import { findChain, findCycles, findDependents } from "./graph.ts";
 
 /** Counts how often a graph is asked for the needs of a node. */
 class CountingGraph extends Map<string, ReadonlySet<string>> {
@@ -16,9 +16,9 @@ const line = () =>
 
 test("a long chain is examined in a few steps for each cell", () => {
   const graph = line();
-  expect(chain(graph, order, order.at(-1)!)).toEqual(order);
-  expect(dependents(graph, order, order[0]!)).toEqual(order.slice(1));
-  expect(cycles(graph, order)).toEqual([]);
+  expect(findChain(graph, order, order.at(-1)!)).toEqual(order);
+  expect(findDependents(graph, order, order[0]!)).toEqual(order.slice(1));
+  expect(findCycles(graph, order)).toEqual([]);
   expect(graph.steps).toBeLessThan(5 * order.length);
 });
 
@@ -26,5 +26,5 @@ test("a cycle has only the cells that need one another", () => {
   const graph = line()
     .set("cell-1", new Set(["cell-0", "cell-3"]))
     .set("cell-7", new Set(["cell-7"]));
-  expect(cycles(graph, order)).toEqual([["cell-1", "cell-2", "cell-3"], ["cell-7"]]);
+  expect(findCycles(graph, order)).toEqual([["cell-1", "cell-2", "cell-3"], ["cell-7"]]);
 });

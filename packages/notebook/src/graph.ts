@@ -5,8 +5,8 @@ export type Graph = ReadonlyMap<string, ReadonlySet<string>>;
  * All nodes that a node needs, directly or indirectly, and then the node itself. Each comes after the nodes that it
  * needs, and otherwise in the order of `order`. A cycle stops where it closes.
  */
-export function chain(graph: Graph, order: readonly string[], id: string): string[] {
-  const reached = reachable(graph, id);
+export function findChain(graph: Graph, order: readonly string[], id: string): string[] {
+  const reached = findReachable(graph, id);
   const needed = order.filter((other) => reached.has(other));
   const places = new Map(needed.map((other, place) => [other, place]));
   const done: string[] = [];
@@ -23,14 +23,14 @@ export function chain(graph: Graph, order: readonly string[], id: string): strin
 }
 
 /** All other nodes that need this one, directly or indirectly, in the order of `order`. */
-export function dependents(graph: Graph, order: readonly string[], id: string): string[] {
-  const reached = reachable(reversed(graph), id);
+export function findDependents(graph: Graph, order: readonly string[], id: string): string[] {
+  const reached = findReachable(reverseGraph(graph), id);
   return order.filter((other) => other !== id && reached.has(other));
 }
 
 /** The nodes of each cycle, in the order of `order`. Nodes that need one another belong to the same cycle. */
-export function cycles(graph: Graph, order: readonly string[]): string[][] {
-  const users = reversed(graph);
+export function findCycles(graph: Graph, order: readonly string[]): string[][] {
+  const users = reverseGraph(graph);
   const earlier = new Set<string>();
   const found: string[][] = [];
   for (const id of order) {
@@ -38,23 +38,23 @@ export function cycles(graph: Graph, order: readonly string[]): string[][] {
     const mayBeFirst = [...(graph.get(id) ?? [])].some((other) => !earlier.has(other));
     earlier.add(id);
     if (!mayBeFirst || found.some((cycle) => cycle.includes(id))) continue;
-    const needed = reachable(graph, id);
+    const needed = findReachable(graph, id);
     if (!needed.has(id)) continue;
-    const needing = reachable(users, id);
+    const needing = findReachable(users, id);
     found.push(order.filter((other) => needed.has(other) && needing.has(other)));
   }
   return found;
 }
 
 /** The nodes that need each node. */
-function reversed(graph: Graph): Graph {
+function reverseGraph(graph: Graph): Graph {
   const users = new Map([...graph.keys()].map((node) => [node, new Set<string>()]));
   for (const [node, needed] of graph) for (const other of needed) users.get(other)?.add(node);
   return users;
 }
 
 /** The nodes that can be reached in one step or more. The node itself is included only if it is in a cycle. */
-function reachable(graph: Graph, id: string): Set<string> {
+function findReachable(graph: Graph, id: string): Set<string> {
   const reached = new Set<string>();
   const waiting = [...(graph.get(id) ?? [])];
   for (let at = waiting.pop(); at !== undefined; at = waiting.pop()) {

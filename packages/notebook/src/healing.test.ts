@@ -1,7 +1,7 @@
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { notebook } from "./notebook.ts";
+import { createNotebook } from "./notebook.ts";
 
 type Source = { readonly id: string; readonly source: string };
 
@@ -29,7 +29,7 @@ describe("problems between cells", () => {
   test("[NB-5] [NB-6] [NB-7] each has a line, names the other cell and says what to do", () => {
     fc.assert(
       fc.property(lesson, (cells) => {
-        for (const { kind, cell, line, message, hint } of notebook(cells).problems) {
+        for (const { kind, cell, line, message, hint } of createNotebook(cells).problems) {
           if (kind === "syntax") continue;
           expect(others(message, cell), message).not.toEqual([]);
           expect(hint).not.toBeNull();
@@ -43,11 +43,11 @@ describe("problems between cells", () => {
   test("disappear without the cells that they name", () => {
     fc.assert(
       fc.property(lesson, (cells) => {
-        for (const { kind, cell, message } of notebook(cells).problems) {
+        for (const { kind, cell, message } of createNotebook(cells).problems) {
           if (kind === "syntax") continue;
           const named = others(message, cell);
           const healed = cells.map((each) => (named.includes(each.id) ? { ...each, source: "" } : each));
-          const again = notebook(healed).problems.filter((problem) => problem.cell === cell);
+          const again = createNotebook(healed).problems.filter((problem) => problem.cell === cell);
           expect(again.map((problem) => problem.message)).not.toContain(message);
         }
       }),
@@ -58,12 +58,12 @@ describe("problems between cells", () => {
   test("disappear without their own cell, and a cell that cannot be parsed affects no other cell", () => {
     fc.assert(
       fc.property(lesson, (cells) => {
-        for (const { kind, cell } of notebook(cells).problems) {
+        for (const { kind, cell } of createNotebook(cells).problems) {
           const healed = cells.map((each) => (each.id === cell ? { ...each, source: "" } : each));
-          const after = notebook(healed).problems;
+          const after = createNotebook(healed).problems;
           expect(after.filter((problem) => problem.cell === cell)).toEqual([]);
           if (kind !== "syntax") continue;
-          expect(after).toEqual(notebook(cells).problems.filter((problem) => problem.cell !== cell));
+          expect(after).toEqual(createNotebook(cells).problems.filter((problem) => problem.cell !== cell));
         }
       }),
       { numRuns: deep(75, 300) },
@@ -73,15 +73,15 @@ describe("problems between cells", () => {
   test("are absent from a chain only if every cell comes after those that it needs", () => {
     fc.assert(
       fc.property(lesson, (cells) => {
-        const book = notebook(cells);
+        const book = createNotebook(cells);
         const bad = new Set(book.problems.map(({ cell }) => cell));
         for (const { id } of cells) {
-          const chain = book.chainOf(id);
+          const chain = book.getChain(id);
           const place = new Map(chain.map((each, at) => [each, at]));
           if (chain.some((each) => bad.has(each))) continue;
           // Every cell comes after the cells that it needs, so no name is used before it is defined.
           for (const each of chain)
-            for (const need of book.dependenciesOf(each))
+            for (const need of book.getDependencies(each))
               if (need !== each) expect(place.get(need)!).toBeLessThan(place.get(each)!);
         }
       }),

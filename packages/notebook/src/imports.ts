@@ -1,4 +1,4 @@
-import { child, children, nameOf, positionOf, type Node, type Position } from "./syntax.ts";
+import { getChild, getChildren, getName, getPosition, type Node, type Position } from "./syntax.ts";
 
 export type ImportedName = Position & {
   /** The name in the module: `*` for the whole module, `default` for its default export. */
@@ -18,29 +18,29 @@ export type Import = Position & {
 };
 
 /** The imports of a program. `valuesUsed` are the names that it uses as values. */
-export const importsOf = (program: Node, valuesUsed: ReadonlySet<string>): Import[] =>
-  children(program, "body")
+export const findImports = (program: Node, valuesUsed: ReadonlySet<string>): Import[] =>
+  getChildren(program, "body")
     .filter((statement) => statement.type === "ImportDeclaration")
     .map((statement) => ({
-      module: String(child(statement, "source")?.["value"]),
-      names: children(statement, "specifiers").map((specifier): ImportedName => {
-        const local = nameOf(child(specifier, "local"));
+      module: String(getChild(statement, "source")?.["value"]),
+      names: getChildren(statement, "specifiers").map((specifier): ImportedName => {
+        const local = getName(getChild(specifier, "local"));
         const isDeclaredType = [statement, specifier].some((node) => node["importKind"] === "type");
         return {
-          imported: importedName(specifier),
+          imported: getImportedName(specifier),
           local,
           isTypeOnly: isDeclaredType || !valuesUsed.has(local),
-          ...positionOf(specifier),
+          ...getPosition(specifier),
         };
       }),
       start: statement.start,
       end: statement.end,
-      ...positionOf(statement),
+      ...getPosition(statement),
     }));
 
-function importedName(specifier: Node): string {
+function getImportedName(specifier: Node): string {
   if (specifier.type === "ImportNamespaceSpecifier") return "*";
   if (specifier.type === "ImportDefaultSpecifier") return "default";
-  const imported = child(specifier, "imported");
-  return nameOf(imported) || String(imported?.["value"]);
+  const imported = getChild(specifier, "imported");
+  return getName(imported) || String(imported?.["value"]);
 }

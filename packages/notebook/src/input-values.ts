@@ -21,7 +21,7 @@ export type Settings = {
 type Solution = readonly (string | { readonly set: Setting })[];
 
 /** The values after a goal's solution. Without one, they are the lesson's own. */
-export function settingAfter(inputs: readonly InputRange[], solution: Solution = []): Setting {
+export function applySolution(inputs: readonly InputRange[], solution: Solution = []): Setting {
   const set = new Map(solution.flatMap((step) => (typeof step === "string" ? [] : Object.entries(step.set))));
   return Object.fromEntries(inputs.map(({ name, value }) => [name, set.get(name) ?? value]));
 }
@@ -30,17 +30,17 @@ export function settingAfter(inputs: readonly InputRange[], solution: Solution =
  * The solution's setting, the lesson's own, and then up to `most` others. If there are more, the inputs with the most values
  * give an even sample of them.
  */
-export function settingsOf(inputs: readonly InputRange[], solution: Solution = [], most = 64): Settings {
-  const ranges = inputs.map((input) => rangeOf(input, most));
+export function listSettings(inputs: readonly InputRange[], solution: Solution = [], most = 64): Settings {
+  const ranges = inputs.map((input) => getRange(input, most));
   const sizes = ranges.map(({ count }) => Math.min(count, most));
   while (sizes.reduce((product, size) => product * size, 1) > most)
     sizes[sizes.lastIndexOf(Math.max(...sizes))]!--;
   let grid: Setting[] = [{}];
   for (const [place, { name }] of inputs.entries()) {
-    const values = sampleOf(ranges[place]!, sizes[place]!);
+    const values = sampleRange(ranges[place]!, sizes[place]!);
     grid = grid.flatMap((setting) => values.map((value) => ({ ...setting, [name]: value })));
   }
-  const all = [settingAfter(inputs, solution), settingAfter(inputs), ...grid];
+  const all = [applySolution(inputs, solution), applySolution(inputs), ...grid];
   return {
     settings: [...new Map(all.map((setting) => [JSON.stringify(setting), setting])).values()],
     isComplete: ranges.every(({ count, isEndless }, place) => !isEndless && count === sizes[place]),
@@ -50,12 +50,15 @@ export function settingsOf(inputs: readonly InputRange[], solution: Solution = [
 type Range = { readonly count: number; readonly isEndless?: boolean; at(place: number): InputValue };
 
 /** Removes the error of steps such as 0.1. */
-const rounded = (value: number) => Number(value.toPrecision(12));
+const roundValue = (value: number) => Number(value.toPrecision(12));
 
-function rangeOf(input: InputRange, seeds: number): Range {
+function getRange(input: InputRange, seeds: number): Range {
   if (input.kind === "slider") {
     const { min, max, step } = input;
-    return { count: Math.floor(rounded((max - min) / step)) + 1, at: (place) => rounded(min + place * step) };
+    return {
+      count: Math.floor(roundValue((max - min) / step)) + 1,
+      at: (place) => roundValue(min + place * step),
+    };
   }
   if (input.kind === "choice") return { count: input.options.length, at: (place) => input.options[place]! };
   if (input.kind === "toggle") return { count: 2, at: (place) => place === 1 };
@@ -63,5 +66,5 @@ function rangeOf(input: InputRange, seeds: number): Range {
   return { count: 1, isEndless: true, at: () => input.value };
 }
 
-const sampleOf = ({ count, at }: Range, size: number): InputValue[] =>
+const sampleRange = ({ count, at }: Range, size: number): InputValue[] =>
   Array.from({ length: size }, (_, place) => at(Math.round((place * (count - 1)) / Math.max(1, size - 1))));

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { inputCell, inputId, inputNameOf, type Input } from "./inputs.ts";
-import { notebook } from "./notebook.ts";
+import { createInputCell, toInputId, parseInputId, type Input } from "./inputs.ts";
+import { createNotebook } from "./notebook.ts";
 
 const delta: Input = { name: "delta", value: 50 };
 const quorum: Input = { name: "quorum", value: "majority", options: ["majority", "all"] };
@@ -9,18 +9,18 @@ const writeBack: Input = { name: "writeBack", value: true };
 
 /** A notebook with these inputs and cells, written as `id: source`. */
 const withInputs = (inputs: readonly Input[], ...cells: string[]) =>
-  notebook([
-    ...inputs.map((input) => inputCell(input)),
+  createNotebook([
+    ...inputs.map((input) => createInputCell(input)),
     ...cells.map((cell) => ({ id: cell.split(": ")[0]!, source: cell.split(": ").slice(1).join(": ") })),
   ]);
 
 test("[IN-1] an input is a cell that defines its name with its type and value", () => {
-  expect([delta, quorum, writeBack].map((input) => inputCell(input))).toEqual([
+  expect([delta, quorum, writeBack].map((input) => createInputCell(input))).toEqual([
     { id: "input.delta", source: "const delta: number = 50;" },
     { id: "input.quorum", source: 'const quorum: "majority" | "all" = "majority";' },
     { id: "input.writeBack", source: "const writeBack: boolean = true;" },
   ]);
-  expect(inputCell(quorum, "all").source).toBe('const quorum: "majority" | "all" = "all";');
+  expect(createInputCell(quorum, "all").source).toBe('const quorum: "majority" | "all" = "all";');
 });
 
 test("[IN-1] every value gives a valid cell, and the name can be read from its id", () => {
@@ -30,8 +30,8 @@ test("[IN-1] every value gives a valid cell, and the name can be read from its i
     fc.property(value, options, (value, others) => {
       const input =
         typeof value === "string" ? { name: "x", value, options: [value, ...others] } : { name: "x", value };
-      const cell = inputCell(input);
-      const [parsed] = notebook([cell]).cells;
+      const cell = createInputCell(input);
+      const [parsed] = createNotebook([cell]).cells;
       expect(parsed).toMatchObject({
         parsed: { ok: true, cell: { declares: [{ name: "x", kind: "value" }] } },
       });
@@ -39,7 +39,7 @@ test("[IN-1] every value gives a valid cell, and the name can be read from its i
       expect(typeof value === "number" ? made === value : made).toEqual(
         typeof value === "number" ? true : value,
       );
-      expect(inputNameOf(inputId("x"))).toBe("x");
+      expect(parseInputId(toInputId("x"))).toBe("x");
     }),
   );
 });
@@ -54,10 +54,10 @@ describe("cells that use an input", () => {
   );
 
   test("[IN-1] depend on it, as a value and as a type, and become stale when it changes", () => {
-    expect(lesson.dependenciesOf("watch")).toEqual(["input.delta"]);
-    expect(lesson.chainOf("show")).toEqual(["input.delta", "watch", "show"]);
-    expect(lesson.dependentsOf(inputId("delta"))).toEqual(["watch", "show"]);
-    expect(lesson.dependentsOf(inputId("quorum"))).toEqual(["type"]);
+    expect(lesson.getDependencies("watch")).toEqual(["input.delta"]);
+    expect(lesson.getChain("show")).toEqual(["input.delta", "watch", "show"]);
+    expect(lesson.getDependents(toInputId("delta"))).toEqual(["watch", "show"]);
+    expect(lesson.getDependents(toInputId("quorum"))).toEqual(["type"]);
     expect(lesson.problems).toEqual([]);
   });
 
@@ -73,13 +73,13 @@ describe("cells that use an input", () => {
             .join(", ")}]`,
         }));
         const turned = cells[place % cells.length]!;
-        const asInput = inputCell({ name: `x${turned.id}`, value: 1 });
+        const asInput = createInputCell({ name: `x${turned.id}`, value: 1 });
         const withCell = [{ ...turned, source: asInput.source }, ...cells.filter((cell) => cell !== turned)];
         const withInput = [asInput, ...cells.filter((cell) => cell !== turned)];
         const renamed = (ids: readonly string[]) => ids.map((id) => (id === turned.id ? asInput.id : id));
         for (const { id } of cells)
-          expect(notebook(withInput).chainOf(renamed([id])[0]!)).toEqual(
-            renamed(notebook(withCell).chainOf(id)),
+          expect(createNotebook(withInput).getChain(renamed([id])[0]!)).toEqual(
+            renamed(createNotebook(withCell).getChain(id)),
           );
       }),
     );

@@ -12,19 +12,19 @@ export type Input = {
 export type InputValue = number | boolean | string;
 
 /** The cell of an input. It comes before all cells that use it. */
-export const inputCell = (input: Input, value: InputValue = input.value) => ({
-  id: inputId(input.name),
-  source: `const ${input.name}: ${typeOf(input)} = ${JSON.stringify(value)};`,
+export const createInputCell = (input: Input, value: InputValue = input.value) => ({
+  id: toInputId(input.name),
+  source: `const ${input.name}: ${formatType(input)} = ${JSON.stringify(value)};`,
 });
 
 const prefix = "input.";
 
 /** The id of an input's cell. The ids of other cells contain no dot. */
-export const inputId = (name: string): string => prefix + name;
+export const toInputId = (name: string): string => prefix + name;
 
 /** The name of the input whose cell has this id; null for any other cell. */
-export const inputNameOf = (id: string): string | null =>
+export const parseInputId = (id: string): string | null =>
   id.startsWith(prefix) ? id.slice(prefix.length) : null;
 
-const typeOf = ({ value, options }: Input): string =>
+const formatType = ({ value, options }: Input): string =>
   options === undefined ? typeof value : options.map((option) => JSON.stringify(option)).join(" | ");

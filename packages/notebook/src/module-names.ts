@@ -1,9 +1,9 @@
 /** The names by which cells import modules, such as `lightcone/simulation` and `course/ring`. */
-import { homesNeededBy } from "./root-module.ts";
+import { findNeededSourceModules } from "./root-module.ts";
 
 /** Whether a source contains the name of a module, or imports one of its names from the root, so that it may need it. */
 export const mayImport = (source: string, module: string): boolean =>
-  [source, ...homesNeededBy(source)].some((text) => text.includes(module));
+  [source, ...findNeededSourceModules(source)].some((text) => text.includes(module));
 
 export const servicesModule = "lightcone/services";
 

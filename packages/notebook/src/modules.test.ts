@@ -1,8 +1,8 @@
 import ts from "typescript";
 import { describe, expect, test } from "vitest";
-import { inputCell } from "./inputs.ts";
-import { declareGlobals, moduleText } from "./modules.ts";
-import { notebook } from "./notebook.ts";
+import { createInputCell } from "./inputs.ts";
+import { declareGlobals, toModuleText } from "./modules.ts";
+import { createNotebook } from "./notebook.ts";
 
 const lesson = [
   {
@@ -37,8 +37,8 @@ const libraries = new Map<string, ts.SourceFile | undefined>();
 /** Type-checks the cells of a lesson in one program, as the editor and the command line do. */
 function errorsOf(cells: readonly { id: string; source: string }[], id: string | null): string[] {
   const files = new Map([
-    ["/globals.ts", declareGlobals(notebook(cells), id, (cell) => `./cell-${cell}.ts`)],
-    ...cells.map((cell) => [`/cell-${cell.id}.ts`, moduleText(cell.source)] as const),
+    ["/globals.ts", declareGlobals(createNotebook(cells), id, (cell) => `./cell-${cell}.ts`)],
+    ...cells.map((cell) => [`/cell-${cell.id}.ts`, toModuleText(cell.source)] as const),
   ]);
   const options: ts.CompilerOptions = {
     strict: true,
@@ -72,14 +72,14 @@ const edited = (id: string, source: string) => lesson.map((cell) => (cell.id ===
 
 describe("a lesson as TypeScript modules", () => {
   test("[MOD-1] a module is the source, followed by exports of its declarations", () => {
-    expect(moduleText("type A = 1; class B {}\nconst c = 1, _d = c // end")).toBe(
+    expect(toModuleText("type A = 1; class B {}\nconst c = 1, _d = c // end")).toBe(
       "type A = 1; class B {}\nconst c = 1, _d = c // end\nexport { A, B, c };\n",
     );
-    expect(moduleText("const = ")).toBe("const = \nexport {  };\n");
+    expect(toModuleText("const = ")).toBe("const = \nexport {  };\n");
   });
 
   test("[MOD-2] one file makes the names of all other cells visible", () => {
-    expect(declareGlobals(notebook(lesson), "run", (id) => `./cell-${id}`)).toBe(
+    expect(declareGlobals(createNotebook(lesson), "run", (id) => `./cell-${id}`)).toBe(
       [
         'import * as cell0 from "./cell-messages";',
         'import * as cell1 from "./cell-step";',
@@ -121,7 +121,7 @@ describe("a lesson as TypeScript modules", () => {
 
   test("[MOD-4] a name that two cells define comes from the first", () => {
     const twice = [...lesson, { id: "again", source: "const step = 1;" }];
-    const text = declareGlobals(notebook(twice), null, (id) => `./${id}`);
+    const text = declareGlobals(createNotebook(twice), null, (id) => `./${id}`);
     expect(text.match(/import step = (\w+)/)?.[1]).toBe("cell1");
     expect(errorsOf(twice, null)).toEqual([]);
   });
@@ -133,7 +133,7 @@ test("[IN-3] an input has its declared type in every cell, not that of its value
     { name: "quorum", value: "majority", options: ["majority", "all"] },
     { name: "writeBack", value: true },
   ];
-  const cell = (source: string) => [...inputs.map((input) => inputCell(input)), { id: "use", source }];
+  const cell = (source: string) => [...inputs.map((input) => createInputCell(input)), { id: "use", source }];
   const fine =
     'const wait: number = 2 * delta;\nconst needed = quorum === "all" ? 5 : 3;\nconst off = !writeBack;';
   expect(errorsOf(cell(fine), null)).toEqual([]);

@@ -9,7 +9,7 @@ import { declareWebNames, usesServices } from "./web-names.ts";
  * because the aliases of `declareGlobals` could not refer to them otherwise. So a project with these modules must not
  * set `isolatedModules` or `verbatimModuleSyntax`.
  */
-export function moduleText(source: string): string {
+export function toModuleText(source: string): string {
   const parsed = parseCell(source);
   const declares = parsed.ok ? parsed.cell.declares : [];
   return `${source}\nexport { ${declares.map(({ name }) => name).join(", ")} };\n`;

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { notebook } from "./notebook.ts";
+import { createNotebook } from "./notebook.ts";
 
 /** A notebook, written as lines of the form `id: source`. */
 const of = (...cells: string[]) =>
-  notebook(
+  createNotebook(
     cells.map((cell) => {
       const [id = "", ...source] = cell.split(": ");
       return { id, source: source.join(": ") };
@@ -21,21 +21,21 @@ describe("dependencies", () => {
   );
 
   test("[NB-1] a cell depends on the cells that define what it uses, both values and types", () => {
-    expect(lesson.dependenciesOf("step")).toEqual(["messages", "offset"]);
-    expect(lesson.dependenciesOf("run")).toEqual(["step"]);
-    expect(lesson.dependenciesOf("unrelated")).toEqual([]);
+    expect(lesson.getDependencies("step")).toEqual(["messages", "offset"]);
+    expect(lesson.getDependencies("run")).toEqual(["step"]);
+    expect(lesson.getDependencies("unrelated")).toEqual([]);
   });
 
   test("[NB-1] a name that no cell defines is a global, and a cell's own names are not dependencies", () => {
-    expect(of("a: const a = console; a", "b: Math.a").dependenciesOf("b")).toEqual([]);
-    expect(of("a: const a = 1", "b: const b = (a) => a").dependenciesOf("b")).toEqual([]);
-    expect(of("a: type T = 1", "b: T + 1").dependenciesOf("b")).toEqual([]);
-    expect(of("a: const _a = 1", "b: _a").dependenciesOf("b")).toEqual([]);
+    expect(of("a: const a = console; a", "b: Math.a").getDependencies("b")).toEqual([]);
+    expect(of("a: const a = 1", "b: const b = (a) => a").getDependencies("b")).toEqual([]);
+    expect(of("a: type T = 1", "b: T + 1").getDependencies("b")).toEqual([]);
+    expect(of("a: const _a = 1", "b: _a").getDependencies("b")).toEqual([]);
   });
 
   test("[NB-2] a chain contains all cells that a cell needs, in an order in which they can run", () => {
-    expect(lesson.chainOf("run")).toEqual(["messages", "offset", "step", "run"]);
-    expect(lesson.chainOf("unrelated")).toEqual(["unrelated"]);
+    expect(lesson.getChain("run")).toEqual(["messages", "offset", "step", "run"]);
+    expect(lesson.getChain("unrelated")).toEqual(["unrelated"]);
   });
 
   test("[NB-2] if names are defined before they are used, a chain is in document order", () => {
@@ -46,8 +46,8 @@ describe("dependencies", () => {
           const used = earlier.filter((other) => other < place).map((other) => `x${other}`);
           return { id: String(place), source: `const x${place} = [${used.join(", ")}]` };
         });
-        const chain = notebook(cells)
-          .chainOf(String(cells.length - 1))
+        const chain = createNotebook(cells)
+          .getChain(String(cells.length - 1))
           .map(Number);
         expect(chain).toEqual([...chain].sort((a, b) => a - b));
         expect(chain.at(-1)).toBe(cells.length - 1);
@@ -63,15 +63,15 @@ describe("dependencies", () => {
           id: String(place),
           source: `const x${place} = [${used.map((other) => `x${other}`).join(", ")}]`,
         }));
-        const book = notebook(cells);
+        const book = createNotebook(cells);
         const cyclic = new Set(book.problems.map(({ cell }) => cell));
         for (const { id } of cells) {
-          const chain = book.chainOf(id);
+          const chain = book.getChain(id);
           expect(new Set(chain).size).toBe(chain.length);
           expect(chain.at(-1)).toBe(id);
           if (chain.some((other) => cyclic.has(other))) continue;
           chain.forEach((other, place) =>
-            expect(chain.slice(0, place)).toEqual(expect.arrayContaining([...book.dependenciesOf(other)])),
+            expect(chain.slice(0, place)).toEqual(expect.arrayContaining([...book.getDependencies(other)])),
           );
         }
       }),
@@ -79,13 +79,13 @@ describe("dependencies", () => {
   });
 
   test("[NB-3] editing a cell makes all cells stale that use its names, directly or indirectly", () => {
-    expect(lesson.dependentsOf("messages")).toEqual(["step", "run"]);
-    expect(lesson.dependentsOf("offset")).toEqual(["step", "run"]);
-    expect(lesson.dependentsOf("run")).toEqual([]);
+    expect(lesson.getDependents("messages")).toEqual(["step", "run"]);
+    expect(lesson.getDependents("offset")).toEqual(["step", "run"]);
+    expect(lesson.getDependents("run")).toEqual([]);
   });
 
   test("[NB-4] a query with an unknown id throws", () => {
-    expect(() => lesson.chainOf("rum")).toThrow('no cell "rum"; it has "messages", "step"');
+    expect(() => lesson.getChain("rum")).toThrow('no cell "rum"; it has "messages", "step"');
   });
 });
 
@@ -132,7 +132,7 @@ describe("problems", () => {
   test("[NB-8] a cell that cannot be parsed has a problem and defines nothing, and the others still work", () => {
     const book = of("a: const x = ", "b: const y = x", "c: y");
     expect(book.problems).toMatchObject([{ kind: "syntax", cell: "a", message: "The cell ends too early." }]);
-    expect(book.chainOf("c")).toEqual(["b", "c"]);
+    expect(book.getChain("c")).toEqual(["b", "c"]);
   });
 });
 
@@ -148,21 +148,21 @@ describe("names of the reader", () => {
   const given = [{ id: "input.delta", source: "const delta: number = 5" }, ...lesson];
   /** The lesson with the reader's code in some cells. */
   const changed = (code: Readonly<Record<string, string>>) =>
-    notebook(
+    createNotebook(
       given.map(({ id, source }) =>
         id in code ? { id, source: code[id]!, original: source } : { id, source },
       ),
     );
 
-  test("[NB-10] a name that the lesson defines in another cell is private to the reader's cell, with a remark", () => {
+  test("[NB-10] a name that the lesson defines in another cell is private to the reader's cell, with a warning", () => {
     const book = changed({
       "try-it": "type Message = string;\nconst send = 2, mine = send; const delta = 1",
     });
     expect(book.problems).toEqual([]);
-    expect(book.chainOf("try-it")).toEqual(["try-it"]);
-    expect(book.chainOf("more")).toEqual(["input.delta", "program", "more"]);
+    expect(book.getChain("try-it")).toEqual(["try-it"]);
+    expect(book.getChain("more")).toEqual(["input.delta", "program", "more"]);
     expect(book.cells[1]).toMatchObject({ id: "try-it", privateNames: ["Message", "send", "delta"] });
-    expect(book.remarks).toMatchObject([
+    expect(book.warnings).toMatchObject([
       {
         cell: "try-it",
         line: 1,
@@ -177,9 +177,9 @@ describe("names of the reader", () => {
 
   test("[NB-9] a global that the lesson uses stays what it is", () => {
     const book = changed({ program: "const show = 1; const run = () => show" });
-    expect(book.chainOf("try-it")).toEqual(["program", "try-it"]);
+    expect(book.getChain("try-it")).toEqual(["program", "try-it"]);
     expect(book.cells[2]?.privateNames).toEqual(["show"]);
-    expect(book.remarks).toMatchObject([
+    expect(book.warnings).toMatchObject([
       { message: "This cell has its own `show`. Other cells use the built-in one." },
     ]);
   });
@@ -191,28 +191,28 @@ describe("names of the reader", () => {
   });
 
   test("[NB-10] a half-renamed parameter does not silently become an input", () => {
-    const remarksOn = (source: string, original: string) =>
-      notebook([
+    const findWarnings = (source: string, original: string) =>
+      createNotebook([
         { id: "code", source, original },
         { id: "input.size", source: "const size = 1;" },
-      ]).remarks;
-    expect(remarksOn("(count = 0) =>\nsize + size", "(size = 0) => size")).toMatchObject([
+      ]).warnings;
+    expect(findWarnings("(count = 0) =>\nsize + size", "(size = 0) => size")).toMatchObject([
       { cell: "code", line: 2, message: expect.stringContaining("uses the input `size`") },
     ]);
-    expect(remarksOn("(count) => count", "(size) => size")).toEqual([]);
-    expect(remarksOn("() => size", "(set) => set.size")).toEqual([]);
+    expect(findWarnings("(count) => count", "(size) => size")).toEqual([]);
+    expect(findWarnings("() => size", "(set) => set.size")).toEqual([]);
   });
 
   test("[NB-11] a definition may move to another cell, or change where it is", () => {
     const moved = changed({ program: "type Message = 1; const send = 2", more: "const run = () => send" });
-    expect(moved.remarks).toEqual([]);
-    expect(moved.chainOf("try-it")).toEqual(["program", "more", "try-it"]);
+    expect(moved.warnings).toEqual([]);
+    expect(moved.getChain("try-it")).toEqual(["program", "more", "try-it"]);
   });
 
   test("[NB-8] a syntax error of the reader is found from the cells that need the names", () => {
     const book = changed({ program: "const send = ;" });
     expect(book.problems).toMatchObject([{ kind: "syntax", cell: "program" }]);
-    expect(book.chainOf("more")).toEqual(["program", "more"]);
+    expect(book.getChain("more")).toEqual(["program", "more"]);
   });
 
   test("[NB-9] whatever a reader writes, the cells of the lesson depend on the same cells as before", () => {
@@ -230,7 +230,7 @@ describe("names of the reader", () => {
         const book = changed({ [id]: `${own}; ${fresh.map((name) => `const ${name} = 1;`).join(" ")}` });
         expect(book.problems).toEqual([]);
         for (const cell of ["try-it", "program", "more"].filter((other) => other !== id))
-          expect(book.dependenciesOf(cell)).toEqual(notebook(given).dependenciesOf(cell));
+          expect(book.getDependencies(cell)).toEqual(createNotebook(given).getDependencies(cell));
       }),
     );
   });

@@ -1,11 +1,11 @@
-import { declarationsOf, type Declaration } from "./declarations.ts";
-import { importsOf, type Import } from "./imports.ts";
-import { namesUsed, type Reference } from "./references.ts";
-import { problemIn, type CellProblem, type Unit } from "./rules.ts";
-import { children, parseProgram, type Node } from "./syntax.ts";
-import { statementsOf, type Statement } from "./statements.ts";
-import { isStill } from "./still.ts";
-import { problemOfError } from "./syntax-problem.ts";
+import { findDeclarations, type Declaration } from "./declarations.ts";
+import { findImports, type Import } from "./imports.ts";
+import { findUsedNames, type Reference } from "./references.ts";
+import { findUnsupportedSyntax, type CellProblem, type Unit } from "./rules.ts";
+import { getChildren, parseProgram, type Node } from "./syntax.ts";
+import { analyzeStatements, type Statement } from "./statements.ts";
+import { isPure } from "./purity.ts";
+import { describeSyntaxError } from "./syntax-problem.ts";
 
 /** What a cell defines, uses and returns, according to its source. */
 export type Cell = {
@@ -18,8 +18,8 @@ export type Cell = {
   readonly statements: readonly Statement[];
   /** The offsets of the expression at the end of the cell, without its semicolon; null if the cell ends differently. */
   readonly lastExpression: { readonly start: number; readonly end: number } | null;
-  /** Whether the cell is without lasting side effects (STILL-1 in `SPEC.md`). */
-  readonly isStill: boolean;
+  /** Whether the cell is without lasting side effects (PURE-1 in `SPEC.md`). */
+  readonly isPure: boolean;
 };
 
 export type ParsedCell =
@@ -46,31 +46,31 @@ export function rememberParsed(source: string, parsed: ParsedCell): ParsedCell {
 export function parseCode(source: string, unit: Unit): ParsedCell {
   try {
     const program = parseProgram(source);
-    const problem = problemIn(program, unit);
+    const problem = findUnsupportedSyntax(program, unit);
     if (problem) return { ok: false, problem };
-    const { references, assigns, ownValues, valuesByStatement } = namesUsed(program);
-    const imports = importsOf(program, ownValues);
-    const statements = statementsOf(program, source, valuesByStatement);
-    const lastExpression = lastExpressionOf(program, source);
+    const { references, assigns, ownValues, valuesByStatement } = findUsedNames(program);
+    const imports = findImports(program, ownValues);
+    const statements = analyzeStatements(program, source, valuesByStatement);
+    const lastExpression = findLastExpression(program, source);
     return {
       ok: true,
       cell: {
-        declares: declarationsOf(program),
+        declares: findDeclarations(program),
         references,
         assigns,
         imports,
         statements,
         lastExpression,
-        isStill: statements.every(({ mayChange }) => !mayChange) || isStill(program),
+        isPure: statements.every(({ mayChange }) => !mayChange) || isPure(program),
       },
     };
   } catch (error) {
-    return { ok: false, problem: problemOfError(error, source, unit) };
+    return { ok: false, problem: describeSyntaxError(error, source, unit) };
   }
 }
 
-function lastExpressionOf(program: Node, source: string): Cell["lastExpression"] {
-  const last = children(program, "body").findLast((statement) => statement.type !== "EmptyStatement");
+function findLastExpression(program: Node, source: string): Cell["lastExpression"] {
+  const last = getChildren(program, "body").findLast((statement) => statement.type !== "EmptyStatement");
   if (last?.type !== "ExpressionStatement") return null;
   const hasSemicolon = source[last.end - 1] === ";";
   return { start: last.start, end: hasSemicolon ? last.end - 1 : last.end };

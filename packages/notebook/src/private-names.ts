@@ -7,26 +7,27 @@ export type CellText = {
   readonly source: string;
   /** The lesson's own code of a cell that the reader has changed. */
   readonly original?: string | undefined;
-  /** The names that the cell defines only for itself. `notebook` finds them if they are missing. */
+  /** The names that the cell defines only for itself. `createNotebook` finds them if they are missing. */
   readonly privateNames?: readonly string[] | undefined;
 };
 
 /** A name that the reader defined for one cell only, and the cell whose definition all others use; null if it is a global. */
 export type PrivateName = { readonly declaration: Declaration; readonly rival: string | null };
 
-const declaredIn = (parsed: ParsedCell): readonly Declaration[] => (parsed.ok ? parsed.cell.declares : []);
+const getDeclaredNames = (parsed: ParsedCell): readonly Declaration[] =>
+  parsed.ok ? parsed.cell.declares : [];
 
 /** The names that a cell defines. A changed cell with a syntax error still defines the names of the lesson's code. */
-export function declarationsIn({ source, original = source }: CellText): readonly Declaration[] {
+export function getCellDeclarations({ source, original = source }: CellText): readonly Declaration[] {
   const parsed = parseCell(source);
-  return declaredIn(parsed.ok ? parsed : parseCell(original));
+  return getDeclaredNames(parsed.ok ? parsed : parseCell(original));
 }
 
 /**
  * The names that each changed cell keeps to itself (NB-9 in `SPEC.md`), by the id of the cell. The lesson's
  * cells then work as written, whatever names a reader chooses.
  */
-export function privateNamesIn(cells: readonly CellText[]): ReadonlyMap<string, readonly PrivateName[]> {
+export function findPrivateNames(cells: readonly CellText[]): ReadonlyMap<string, readonly PrivateName[]> {
   const found = new Map<string, readonly PrivateName[]>();
   const changed = cells.filter(isChanged);
   if (changed.length === 0) return found;
@@ -34,19 +35,19 @@ export function privateNamesIn(cells: readonly CellText[]): ReadonlyMap<string, 
   /** The cell that defines each name in the lesson as written. */
   const owners = new Map<string, string>();
   for (const { id, source, original = source } of cells)
-    for (const { name } of declaredIn(parseCell(original))) if (!owners.has(name)) owners.set(name, id);
-  const globals = globalsOf(
+    for (const { name } of getDeclaredNames(parseCell(original))) if (!owners.has(name)) owners.set(name, id);
+  const globals = findGlobals(
     cells.filter((cell) => !isChanged(cell)),
     owners,
   );
   const defines = new Map(
-    cells.map((cell) => [cell.id, new Set(declarationsIn(cell).map(({ name }) => name))]),
+    cells.map((cell) => [cell.id, new Set(getCellDeclarations(cell).map(({ name }) => name))]),
   );
 
   /** The changed cell that shares each name that no cell of the lesson defines any more. */
   const takers = new Map<string, string>();
   for (const cell of changed) {
-    const names = declarationsIn(cell).flatMap((declaration): PrivateName[] => {
+    const names = getCellDeclarations(cell).flatMap((declaration): PrivateName[] => {
       const { name } = declaration;
       const owner = owners.get(name);
       if (owner === cell.id) return [];
@@ -65,7 +66,7 @@ export function privateNamesIn(cells: readonly CellText[]): ReadonlyMap<string, 
 const isChanged = ({ source, original = source }: CellText) => source !== original;
 
 /** The names that these cells use although no cell defines them. */
-function globalsOf(cells: readonly CellText[], owners: ReadonlyMap<string, string>): ReadonlySet<string> {
+function findGlobals(cells: readonly CellText[], owners: ReadonlyMap<string, string>): ReadonlySet<string> {
   const used = cells.flatMap(({ source }) => {
     const parsed = parseCell(source);
     return parsed.ok ? parsed.cell.references.map(({ name }) => name) : [];

@@ -1,6 +1,6 @@
-import { scopeOf, scopeWith, type Meaning, type Scope } from "./names.ts";
-import { namesAddedBy } from "./scopes.ts";
-import { children, nameOf, positionOf, type Node, type Position } from "./syntax.ts";
+import { findScope, createScope, type Meaning, type Scope } from "./names.ts";
+import { findScopeNames } from "./scopes.ts";
+import { getChildren, getName, getPosition, type Node, type Position } from "./syntax.ts";
 import { visit } from "./uses.ts";
 
 /** A use of a name that the cell does not declare. */
@@ -18,29 +18,30 @@ export type NamesUsed = {
 };
 
 /** Finds the free names of a program by TypeScript's scoping rules. */
-export function namesUsed(program: Node): NamesUsed {
+export function findUsedNames(program: Node): NamesUsed {
   const found: { node: Node; meaning: Meaning; isAssigned: boolean }[] = [];
   const ownValues = new Set<string>();
   const valuesByStatement: Set<string>[] = [];
-  const top = scopeWith(null, namesAddedBy(program));
+  const top = createScope(null, findScopeNames(program));
 
   const refer = (node: Node, meaning: Meaning, scope: Scope, isAssigned = false) => {
-    const name = nameOf(node);
-    const home = scopeOf(name, meaning, scope);
-    if (home === null) found.push({ node, meaning, isAssigned });
-    if (home === top && meaning === "value") ownValues.add(name);
-    if ((home === top || home === null) && meaning === "value") valuesByStatement.at(-1)!.add(name);
+    const name = getName(node);
+    const declaringScope = findScope(name, meaning, scope);
+    if (declaringScope === null) found.push({ node, meaning, isAssigned });
+    if (declaringScope === top && meaning === "value") ownValues.add(name);
+    if ((declaringScope === top || declaringScope === null) && meaning === "value")
+      valuesByStatement.at(-1)!.add(name);
   };
-  for (const statement of children(program, "body")) {
+  for (const statement of getChildren(program, "body")) {
     valuesByStatement.push(new Set());
     visit(statement, top, refer);
   }
 
   found.sort((a, b) => a.node.start - b.node.start);
   const toReference = ({ node, meaning }: (typeof found)[number]): Reference => ({
-    name: nameOf(node),
+    name: getName(node),
     meaning,
-    ...positionOf(node),
+    ...getPosition(node),
   });
   return {
     references: found.map(toReference),

@@ -1,9 +1,9 @@
 /** Finds out whether a rename has changed what the code means. */
-import { scopeOf, scopeWith, type Scope } from "./names.ts";
-import { notebook } from "./notebook.ts";
+import { findScope, createScope, type Scope } from "./names.ts";
+import { createNotebook } from "./notebook.ts";
 import type { CellText } from "./private-names.ts";
-import { namesAddedBy } from "./scopes.ts";
-import { child, children, nameOf, parseProgram, type Node } from "./syntax.ts";
+import { findScopeNames } from "./scopes.ts";
+import { getChild, getChildren, getName, parseProgram, type Node } from "./syntax.ts";
 import { visit } from "./uses.ts";
 
 /** What a rename must leave as it is, and the line that it concerns. */
@@ -30,7 +30,7 @@ export function findRenameConflict(
 
 function describeCells(cells: readonly CellText[]): (Fact[] | null)[] {
   const definers = new Map<string, string>();
-  for (const { id, shares } of notebook(cells).cells)
+  for (const { id, shares } of createNotebook(cells).cells)
     for (const { name, kind } of shares)
       for (const meaning of kind === "both" ? ["value", "type"] : [kind])
         if (!definers.has(`${meaning} ${name}`)) definers.set(`${meaning} ${name}`, id);
@@ -55,12 +55,12 @@ const findErrorLine = (source: string) => (tryParse(source) as { loc?: { line?: 
 /** For each use of a name, the scope or the other cell that declares it. A scope with fewer names has merged two of them. */
 function describeUses(program: Node, definers: ReadonlyMap<string, string>): Fact[] {
   const facts: Fact[] = [];
-  visit(program, scopeWith(null, namesAddedBy(program)), (node, meaning, scope) => {
-    const home = scopeOf(nameOf(node), meaning, scope);
+  visit(program, createScope(null, findScopeNames(program)), (node, meaning, scope) => {
+    const declaringScope = findScope(getName(node), meaning, scope);
     const text =
-      home === null
-        ? `cell ${definers.get(`${meaning} ${nameOf(node)}`) ?? ""}`
-        : `scope ${countOuterScopes(home)} with ${home.kinds.size} names`;
+      declaringScope === null
+        ? `cell ${definers.get(`${meaning} ${getName(node)}`) ?? ""}`
+        : `scope ${countOuterScopes(declaringScope)} with ${declaringScope.kinds.size} names`;
     facts.push({ text, line: node.loc.start.line });
   });
   return facts;
@@ -78,12 +78,12 @@ const membersUnder: Readonly<Record<string, string>> = {
 
 /** For each object, class and type, the number of different names among its members. */
 function describeMembers(node: Node): Fact[] {
-  const inner = Object.keys(node).flatMap((property) => children(node, property).flatMap(describeMembers));
+  const inner = Object.keys(node).flatMap((property) => getChildren(node, property).flatMap(describeMembers));
   const property = membersUnder[node.type];
   if (property === undefined) return inner;
-  const keys = children(node, property)
+  const keys = getChildren(node, property)
     .filter((member) => member["computed"] !== true)
-    .map((member) => child(member, "key"));
-  const names = new Set(keys.map((key) => nameOf(key) || key?.["value"]));
+    .map((member) => getChild(member, "key"));
+  const names = new Set(keys.map((key) => getName(key) || key?.["value"]));
   return [{ text: `${names.size} members`, line: node.loc.start.line }, ...inner];
 }

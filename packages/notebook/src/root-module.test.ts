@@ -1,10 +1,16 @@
 import { describe, expect, test } from "vitest";
-import { forbiddenImport } from "./allowed-imports.ts";
+import { findForbiddenImport } from "./allowed-imports.ts";
 import { mayImport } from "./module-names.ts";
 import { parseCell } from "./parse-cell.ts";
-import { homeOf, homesNeededBy, rootHomes, rootNames, rootValues } from "./root-module.ts";
+import {
+  findSourceModule,
+  findNeededSourceModules,
+  sourceModules,
+  rootNames,
+  rootValues,
+} from "./root-module.ts";
 
-const [simulation, checkers, judge] = rootHomes;
+const [simulation, checkers, judge] = sourceModules;
 const allNames = Object.values(rootNames).flatMap(({ values, types }) => [...values, ...types]);
 
 test("the root stays small, and has each name once", () => {
@@ -28,25 +34,26 @@ describe("loading", () => {
     ['import { explore } from "lightcone/checkers";', []],
     ['import { simulate } from "lightcone"; show({ name: "lightcone" }, "lightcone");', [simulation]],
     ['// The root is called "lightcone".', []],
-    ['import * as all from "lightcone";', rootHomes],
-    ['import * as all from // the root\n  "lightcone";', rootHomes],
-    ['type Spec = import("lightcone").Specification;', rootHomes],
-    ['import { explore /* } */ } from "lightcone";', rootHomes],
-    ['import { explore } from /* the root */ "lightcone";', rootHomes],
-  ])("%s", (source, homes) => expect(homesNeededBy(source)).toEqual(homes));
+    ['import * as all from "lightcone";', sourceModules],
+    ['import * as all from // the root\n  "lightcone";', sourceModules],
+    ['type Spec = import("lightcone").Specification;', sourceModules],
+    ['import { explore /* } */ } from "lightcone";', sourceModules],
+    ['import { explore } from /* the root */ "lightcone";', sourceModules],
+  ])("%s", (source, homes) => expect(findNeededSourceModules(source)).toEqual(homes));
 
-  test("a name loads the same modules from the root as from its home", () => {
-    const loaded = (source: string) => [...rootHomes, "course/"].filter((each) => mayImport(source, each));
+  test("a name loads the same modules from the root as from its source module", () => {
+    const loaded = (source: string) =>
+      [...sourceModules, "course/"].filter((each) => mayImport(source, each));
     for (const name of allNames)
       expect(loaded(`import { ${name} } from "lightcone";`)).toEqual(
-        loaded(`import { ${name} } from "${homeOf(name)}";`),
+        loaded(`import { ${name} } from "${findSourceModule(name)}";`),
       );
   });
 });
 
 describe("permits", () => {
   const refusal = (source: string, allowed: string[]) =>
-    forbiddenImport(source, parseCell(source).cell.imports, allowed)?.message ?? null;
+    findForbiddenImport(source, parseCell(source).cell.imports, allowed)?.message ?? null;
 
   test.each([
     [[]],
@@ -56,7 +63,7 @@ describe("permits", () => {
     [["lightcone/checkers/judge"]],
     [["lightcone"]],
     [["lightcone: simulate, explore"]],
-  ])("with %j, a name is allowed from the root exactly if it is from its home", (allowed) => {
+  ])("with %j, a name is allowed from the root exactly if it is from its source module", (allowed) => {
     for (const name of ["simulate", "effects", "Step", "explore", "shrink", "Specification", "testService"])
       for (const clause of [
         `{ ${name} as x }`,
@@ -66,7 +73,7 @@ describe("permits", () => {
       ]) {
         const isAllowed = (module: string) =>
           refusal(`import ${clause} from "${module}"; x;`, allowed) === null;
-        expect(isAllowed("lightcone"), clause).toBe(isAllowed(homeOf(name)));
+        expect(isAllowed("lightcone"), clause).toBe(isAllowed(findSourceModule(name)));
       }
   });
 
@@ -86,11 +93,11 @@ describe("permits", () => {
   test("the whole root needs permits for all of its values", () => {
     const source = 'import * as all from "lightcone"; all;';
     expect(refusal(source, ["lightcone"])).toBeNull();
-    expect(refusal(source, rootHomes)).toBeNull();
+    expect(refusal(source, sourceModules)).toBeNull();
     expect(refusal(source, [simulation, checkers, `${judge}: testService`])).not.toBeNull();
   });
 
-  test("a permit for the root opens nothing else of the homes", () => {
+  test("a permit for the root opens nothing else of the source modules", () => {
     for (const clause of ["{ fork as x }", "* as x"])
       expect(refusal(`import ${clause} from "lightcone/simulation"; x;`, ["lightcone"])).not.toBeNull();
   });

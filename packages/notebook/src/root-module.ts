@@ -1,13 +1,13 @@
 /**
- * The root module, `lightcone`, has the names that a beginner needs. Each belongs to another module, its home. For cells the root has
- * no code: a name is permitted, loaded and linked as if it were imported from its home.
+ * The root module, `lightcone`, has the names that a beginner needs. Each belongs to another module, its source module. For cells the root has
+ * no code: a name is permitted, loaded and linked as if it were imported from its source module.
  */
 
 export const rootModule = "lightcone";
 
 type Names = { readonly values: readonly string[]; readonly types: readonly string[] };
 
-/** The names of the root, by their homes. A test compares the package's entry point, `packages/cli/src/root.ts`, with this table. */
+/** The names of the root, by their source modules. A test compares the package's entry point, `packages/cli/src/root.ts`, with this table. */
 export const rootNames: Readonly<Record<string, Names>> = {
   "lightcone/simulation": {
     values: [
@@ -52,22 +52,25 @@ export const rootNames: Readonly<Record<string, Names>> = {
   "lightcone/checkers/judge": { values: ["testService", "judgmentText"], types: [] },
 };
 
-export const rootHomes: readonly string[] = Object.keys(rootNames);
+export const sourceModules: readonly string[] = Object.keys(rootNames);
 
 /** The names of the root that exist at run time. */
 export const rootValues: readonly string[] = Object.values(rootNames).flatMap(({ values }) => values);
 
-/** The home of a name; undefined if the root lacks the name. */
-export const homeOf = (name: string): string | undefined =>
-  rootHomes.find((home) => rootNames[home]!.values.includes(name) || rootNames[home]!.types.includes(name));
+/** The source module of a name; undefined if the root lacks the name. */
+export const findSourceModule = (name: string): string | undefined =>
+  sourceModules.find(
+    (sourceModule) =>
+      rootNames[sourceModule]!.values.includes(name) || rootNames[sourceModule]!.types.includes(name),
+  );
 
-/** The root as a TypeScript module, for compilers and bundlers. It has only the names of these homes. */
-export const rootSource = (homes: readonly string[] = rootHomes): string =>
+/** The root as a TypeScript module, for compilers and bundlers. It has only the names of these source modules. */
+export const generateRootSource = (modules: readonly string[] = sourceModules): string =>
   Object.entries(rootNames)
-    .filter(([home]) => homes.includes(home))
-    .map(([home, { values, types }]) => {
+    .filter(([sourceModule]) => modules.includes(sourceModule))
+    .map(([sourceModule, { values, types }]) => {
       const names = [...values, ...types.map((name) => `type ${name}`)];
-      return `export { ${names.join(", ")} } from "${home}";\n`;
+      return `export { ${names.join(", ")} } from "${sourceModule}";\n`;
     })
     .join("");
 
@@ -80,15 +83,15 @@ const otherImport = /(?:\b(?:from|import|require)|\*\/|^)[\p{Zs}\t(]*["']lightco
 const commentsAndLocalNames = /\/\/.*|\/\*[^]*?(?:\*\/|$)|\bas\s+[\w$]+/g;
 
 /**
- * The homes of the names that a source may import from the root. It uses patterns, because a page loads modules before it has the
- * parser. Any other form than a list of names, such as `import * as all`, may need all homes.
+ * The source modules of the names that a source may import from the root. It uses patterns, because a page loads modules before it has the
+ * parser. Any other form than a list of names, such as `import * as all`, may need all source modules.
  */
-export function homesNeededBy(source: string): readonly string[] {
+export function findNeededSourceModules(source: string): readonly string[] {
   if (!mentionsRoot(source)) return [];
-  if (otherImport.test(source.replace(listedImport, ""))) return rootHomes;
+  if (otherImport.test(source.replace(listedImport, ""))) return sourceModules;
   const names = [...source.matchAll(listedImport)].flatMap(
     ([, list = ""]) => list.replace(commentsAndLocalNames, " ").match(/[\w$]+/g) ?? [],
   );
-  const needed = new Set(names.map(homeOf));
-  return rootHomes.filter((home) => needed.has(home));
+  const needed = new Set(names.map(findSourceModule));
+  return sourceModules.filter((sourceModule) => needed.has(sourceModule));
 }

@@ -1,8 +1,8 @@
-import { cureForDoubledName } from "./doubled-name.ts";
-import { extraBracketIn } from "./extra-bracket.ts";
+import { adviseOnDuplicateName } from "./duplicate-name.ts";
+import { findExtraBracket } from "./extra-bracket.ts";
 import { exported, type CellProblem, type Unit } from "./rules.ts";
 import { parseProgram, type Position } from "./syntax.ts";
-import { openBracketIn, openTemplateIn, outdentedBracketIn } from "./unclosed.ts";
+import { findOpenBracket, findOpenTemplate, findOutdentedBracket } from "./unclosed.ts";
 
 type Words = Pick<CellProblem, "message" | "hint">;
 
@@ -25,27 +25,27 @@ const tooDeep: CellProblem = {
 };
 
 /** Converts an error of the parser to a problem, in words for the author of the cell. */
-export function problemOfError(error: unknown, source: string, unit: Unit): CellProblem {
+export function describeSyntaxError(error: unknown, source: string, unit: Unit): CellProblem {
   const { loc, pos } = error as { loc?: { line: number; column: number }; pos?: number };
   if (!(error instanceof SyntaxError) || loc === undefined || pos === undefined) return tooDeep;
   if (error.message.startsWith("Not enough stack")) return tooDeep;
   const place = { line: loc.line, column: loc.column + 1 };
   if (/^Export '/.test(error.message)) return { ...place, ...exported[unit] };
-  const except = exceptAfterTry(error, source);
+  const except = findExceptAfterTry(error, source);
   if (except !== null)
     return {
       ...except,
       message: "TypeScript has no `except`.",
       hint: "Write `try { … } catch (error) { … }`.",
     };
-  const template = openTemplateIn(source, pos);
+  const template = findOpenTemplate(source, pos);
   if (template !== null) return { ...template, message: "Unterminated template.", hint: endTemplate };
-  const extra = extraBracketIn(source);
+  const extra = findExtraBracket(source);
   if (extra !== null) return extra;
-  const words = wordsOf(error, source.slice(pos), unit);
+  const words = rewordError(error, source.slice(pos), unit);
   const { message } = words;
   const doubled = /'(.+)' has already been declared/.exec(message)?.[1];
-  if (doubled !== undefined) return { ...place, message, hint: cureForDoubledName(source, doubled) };
+  if (doubled !== undefined) return { ...place, message, hint: adviseOnDuplicateName(source, doubled) };
   if (error.message.startsWith("Unexpected")) {
     // A language hint says what to write instead.
     if (isFString(source, pos)) return { ...place, message: "TypeScript has no f-strings.", hint: null };
@@ -56,10 +56,10 @@ export function problemOfError(error: unknown, source: string, unit: Unit): Cell
         hint: 'The apostrophe ends the string. Put the text in double quotes: "…".',
       };
     if (lacksComma(source, pos)) return { ...place, message, hint: "A comma is probably missing before it." };
-    const missing = missingBracket(source, pos);
+    const missing = findMissingBracket(source, pos);
     // Each later `}` closes the wrong block, so only the indentation tells which one is missing.
     const isCertain = missing !== null && missing.closing !== "}";
-    const outdented = isCertain ? null : outdentedBracketIn(source, pos);
+    const outdented = isCertain ? null : findOutdentedBracket(source, pos);
     if (outdented !== null) {
       const hint = `Judging by the indentation, the \`${outdented.text}\` on line ${outdented.line} is not closed.`;
       return { ...place, message: missing?.message ?? message, hint };
@@ -69,10 +69,10 @@ export function problemOfError(error: unknown, source: string, unit: Unit): Cell
   return { ...place, ...words };
 }
 
-const hintFor = (message: string) => hints.find(([pattern]) => pattern.test(message))?.[1] ?? null;
+const findHint = (message: string) => hints.find(([pattern]) => pattern.test(message))?.[1] ?? null;
 
 /** The parser blames the `try`, when it has just read the word after its block. */
-function exceptAfterTry(
+function findExceptAfterTry(
   error: SyntaxError & { readonly raisedAt?: number },
   source: string,
 ): Position | null {
@@ -100,9 +100,9 @@ function lacksComma(source: string, pos: number): boolean {
 }
 
 /** The problem if a bracket is not closed where a statement or another bracket ends; null otherwise. */
-function missingBracket(source: string, pos: number): (Words & { readonly closing: string }) | null {
+function findMissingBracket(source: string, pos: number): (Words & { readonly closing: string }) | null {
   const next = /^\s*(\S?)/.exec(source.slice(pos))![1]!;
-  const open = openBracketIn(source.slice(0, pos));
+  const open = findOpenBracket(source.slice(0, pos));
   if (open === null || next === open.closing || !["", ";", ")", "]", "}"].includes(next)) return null;
   const { text, line, closing } = open;
   const isSemicolonInBlock = next === ";" && closing === "}";
@@ -114,11 +114,11 @@ function missingBracket(source: string, pos: number): (Words & { readonly closin
   };
 }
 
-function wordsOf(error: SyntaxError, rest: string, unit: Unit): Words {
+function rewordError(error: SyntaxError, rest: string, unit: Unit): Words {
   const message = error.message.replace(/ \(\d+:\d+\)$/, "");
   if (message.startsWith("Shorthand property assignments"))
     return { message: "A field of an object needs `:` instead of `=`.", hint: "Write `{ name: value }`." };
-  if (message !== "Unexpected token") return { message: `${message}.`, hint: hintFor(message) };
+  if (message !== "Unexpected token") return { message: `${message}.`, hint: findHint(message) };
   const token = /^\s*([\w$]+|\S)/.exec(rest)?.[1];
   return token === undefined
     ? {

@@ -1,6 +1,6 @@
 import { Parser } from "acorn";
 import { tsPlugin } from "@sveltejs/acorn-typescript";
-import { trueError } from "./true-error.ts";
+import { findFurthestError } from "./furthest-error.ts";
 
 /** A node of the syntax tree: ESTree, plus the TypeScript nodes of `@sveltejs/acorn-typescript`. */
 export type Node = {
@@ -23,11 +23,11 @@ export function parseProgram(source: string): Node {
   try {
     return TypeScript.parse(source, options) as unknown as Node;
   } catch (error) {
-    throw trueError(TypeScript, source, options) ?? error;
+    throw findFurthestError(TypeScript, source, options) ?? error;
   }
 }
 
-export const positionOf = (node: Node): Position => ({
+export const getPosition = (node: Node): Position => ({
   line: node.loc.start.line,
   column: node.loc.start.column + 1,
 });
@@ -36,16 +36,17 @@ const isNode = (value: unknown): value is Node =>
   typeof value === "object" && value !== null && typeof (value as Node).type === "string";
 
 /** The node in a property, or null. */
-export function child(node: Node, property: string): Node | null {
+export function getChild(node: Node, property: string): Node | null {
   const value = node[property];
   return isNode(value) ? value : null;
 }
 
 /** The nodes in a property that contains one or several. Holes of arrays are left out. */
-export function children(node: Node, property: string): readonly Node[] {
+export function getChildren(node: Node, property: string): readonly Node[] {
   const value = node[property];
   return Array.isArray(value) ? value.filter(isNode) : isNode(value) ? [value] : [];
 }
 
 /** The name of an identifier; an empty string for any other node. */
-export const nameOf = (node: Node | null): string => (typeof node?.["name"] === "string" ? node["name"] : "");
+export const getName = (node: Node | null): string =>
+  typeof node?.["name"] === "string" ? node["name"] : "";

@@ -17,15 +17,15 @@ export type Token = {
 /** The bracket that closes each opening one. */
 export const closings: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", "${": "}" };
 
-export const indentsOf = (source: string): number[] =>
+export const measureIndents = (source: string): number[] =>
   source.split(/\r\n?|[\n\u2028\u2029]/).map((line) => line.search(/\S|$/));
 
 /** The tokens of a text, up to the first that cannot be read. */
-export const tokensOf = (source: string): Token[] => readTokens(source).tokens;
+export const listTokens = (source: string): Token[] => readTokens(source).tokens;
 
 /** If a token cannot be read, such as an open string, `unread` is the text after the one before it. */
 export function readTokens(source: string): { readonly tokens: Token[]; readonly unread: string } {
-  const indents = indentsOf(source);
+  const indents = measureIndents(source);
   const tokens: Token[] = [];
   try {
     for (const { type, start, end, loc } of tokenizer(source, { ecmaVersion: "latest", locations: true })) {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { notebook } from "./notebook.ts";
-import { usedEdits } from "./used-edits.ts";
+import { createNotebook } from "./notebook.ts";
+import { findUsedEdits } from "./used-edits.ts";
 
 function usedBy(lesson: Record<string, string>, edits: Record<string, string>) {
   const cells = Object.entries(lesson).map(([id, original]) => ({
@@ -8,7 +8,11 @@ function usedBy(lesson: Record<string, string>, edits: Record<string, string>) {
     original,
     source: edits[id] ?? original,
   }));
-  return usedEdits(notebook(cells), new Map(Object.keys(edits).map((id) => [id, lesson[id]!])), "figure");
+  return findUsedEdits(
+    createNotebook(cells),
+    new Map(Object.keys(edits).map((id) => [id, lesson[id]!])),
+    "figure",
+  );
 }
 
 /** The figure shows `a`, and the reader replaces 1 by 2. */

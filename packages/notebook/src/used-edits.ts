@@ -3,28 +3,28 @@ import type { Declaration } from "./declarations.ts";
 import type { NotebookCell } from "./definitions.ts";
 import type { Notebook } from "./notebook.ts";
 import { parseCell, type ParsedCell } from "./parse-cell.ts";
-import { statementsBehind } from "./statements.ts";
+import { sliceStatements } from "./statements.ts";
 
 /**
  * The ids of the edited cells that the cell `id` must run with. `originals` has the lesson's code of each edited cell, which
  * can take the place of all other edits.
  */
-export function usedEdits(
-  { cells, chainOf }: Notebook,
+export function findUsedEdits(
+  { cells, getChain }: Notebook,
   originals: ReadonlyMap<string, string>,
   id: string,
 ): string[] {
   const edited = cells.filter((cell) => originals.has(cell.id));
-  const chain = chainOf(id);
+  const chain = getChain(id);
   const used = new Set(originals.has(id) ? [id] : []);
   // The lesson's code of a cell may no longer fit an edit that it builds on.
   const buildsOnEdit = (other: string) =>
-    chain.includes(other) && chainOf(other).some((each) => used.has(each));
+    chain.includes(other) && getChain(other).some((each) => used.has(each));
   while (used.size < edited.length) {
-    const names = namesUsedBy(cells, [id, ...used]);
+    const names = collectUsedNames(cells, [id, ...used]);
     const next = edited
       .filter((cell) => !used.has(cell.id))
-      .find((cell) => differsIn(cell, originals.get(cell.id)!, names) || buildsOnEdit(cell.id));
+      .find((cell) => changesAnyName(cell, originals.get(cell.id)!, names) || buildsOnEdit(cell.id));
     if (next === undefined) break;
     used.add(next.id);
   }
@@ -32,29 +32,33 @@ export function usedEdits(
 }
 
 /** The names of other cells whose values these cells use, directly or indirectly. */
-function namesUsedBy(cells: readonly NotebookCell[], ids: readonly string[]): ReadonlySet<string> {
-  const names = new Set(cells.flatMap(({ id, parsed }) => (ids.includes(id) ? freeValues(parsed) : [])));
+function collectUsedNames(cells: readonly NotebookCell[], ids: readonly string[]): ReadonlySet<string> {
+  const names = new Set(cells.flatMap(({ id, parsed }) => (ids.includes(id) ? listFreeValues(parsed) : [])));
   for (const name of names) {
     const parsed = cells.find(({ shares }) => shares.some((shared) => shared.name === name))?.parsed;
     if (!parsed?.ok) continue;
-    const uses = statementsBehind(parsed.cell.statements, [name]).flatMap((statement) => statement.uses);
-    for (const free of freeValues(parsed)) if (uses.includes(free)) names.add(free);
+    const uses = sliceStatements(parsed.cell.statements, [name]).flatMap((statement) => statement.uses);
+    for (const free of listFreeValues(parsed)) if (uses.includes(free)) names.add(free);
   }
   return names;
 }
 
-const freeValues = (parsed: ParsedCell): string[] =>
+const listFreeValues = (parsed: ParsedCell): string[] =>
   parsed.ok
     ? parsed.cell.references.filter(({ meaning }) => meaning === "value").map(({ name }) => name)
     : [];
 
 /** Whether an edit has changed the code behind any of these names. */
-function differsIn({ parsed, shares }: NotebookCell, original: string, names: ReadonlySet<string>): boolean {
+function changesAnyName(
+  { parsed, shares }: NotebookCell,
+  original: string,
+  names: ReadonlySet<string>,
+): boolean {
   const written = parseCell(original);
-  const wanted = (declarations: readonly Declaration[]) =>
+  const selectNames = (declarations: readonly Declaration[]) =>
     declarations.map(({ name }) => name).filter((name) => names.has(name));
-  if (!parsed.ok || !written.ok) return wanted(shares).length > 0;
-  const now = statementsBehind(parsed.cell.statements, wanted(shares));
-  const before = statementsBehind(written.cell.statements, wanted(written.cell.declares));
+  if (!parsed.ok || !written.ok) return selectNames(shares).length > 0;
+  const now = sliceStatements(parsed.cell.statements, selectNames(shares));
+  const before = sliceStatements(written.cell.statements, selectNames(written.cell.declares));
   return now.length !== before.length || now.some(({ text }, place) => text !== before[place]!.text);
 }

@@ -1,6 +1,6 @@
-import { scopeWith, type Meaning, type Scope } from "./names.ts";
-import { inferredIn, namesAddedBy, namesAddedByBody } from "./scopes.ts";
-import { child, children, nameOf, type Node } from "./syntax.ts";
+import { createScope, type Meaning, type Scope } from "./names.ts";
+import { findInferredNames, findScopeNames, findBodyNames } from "./scopes.ts";
+import { getChild, getChildren, getName, type Node } from "./syntax.ts";
 import { memberName, notUses, patternsUnder } from "./uses-tables.ts";
 
 /** Called for each use of a name, with the scope that contains it. */
@@ -26,9 +26,9 @@ export function visit(node: Node, scope: Scope, refer: Refer): void {
       return visitPatterns(node, "argument", scope, refer, true);
     case "SwitchStatement":
       visitUnder(node, ["discriminant"], scope, refer);
-      return visitUnder(node, ["cases"], scopeWith(scope, namesAddedBy(node)), refer);
+      return visitUnder(node, ["cases"], createScope(scope, findScopeNames(node)), refer);
     default:
-      return visitInside(node, scopeWith(scope, namesAddedBy(node)), refer);
+      return visitInside(node, createScope(scope, findScopeNames(node)), refer);
   }
 }
 
@@ -38,31 +38,31 @@ function visitInside(node: Node, scope: Scope, refer: Refer): void {
     if (notUses[node.type]?.includes(property) || isMemberName(property)) continue;
     if (patternsUnder[node.type]?.includes(property)) visitPatterns(node, property, scope, refer, false);
     else if (property === "left" && isLoopOverNames(node)) visitPatterns(node, property, scope, refer, true);
-    else if (property === "body" && isFunction(node)) visitBody(child(node, "body"), scope, refer);
+    else if (property === "body" && isFunction(node)) visitBody(getChild(node, "body"), scope, refer);
     else visitUnder(node, [property], scope, refer);
   }
 }
 
 const isLoopOverNames = (node: Node) =>
-  /^For(In|Of)Statement$/.test(node.type) && child(node, "left")?.type !== "VariableDeclaration";
+  /^For(In|Of)Statement$/.test(node.type) && getChild(node, "left")?.type !== "VariableDeclaration";
 const isFunction = (node: Node) => /Function(Declaration|Expression)$/.test(node.type);
 
 const visitUnder = (node: Node, properties: readonly string[], scope: Scope, refer: Refer): void => {
-  for (const property of properties) for (const one of children(node, property)) visit(one, scope, refer);
+  for (const property of properties) for (const one of getChildren(node, property)) visit(one, scope, refer);
 };
 
 function visitBody(body: Node | null, scope: Scope, refer: Refer): void {
   if (body?.type === "BlockStatement")
-    visitUnder(body, ["body"], scopeWith(scope, namesAddedByBody(body)), refer);
+    visitUnder(body, ["body"], createScope(scope, findBodyNames(body)), refer);
   else if (body !== null) visit(body, scope, refer);
 }
 
 /** `A.B.C` uses only `A`. The other parts of the node, such as type arguments, are visited as usual. */
 function visitNamed(node: Node, property: string, meaning: Meaning, scope: Scope, refer: Refer): void {
-  let leftmost = child(node, property);
-  while (leftmost?.type === "TSQualifiedName") leftmost = child(leftmost, "left");
+  let leftmost = getChild(node, property);
+  while (leftmost?.type === "TSQualifiedName") leftmost = getChild(leftmost, "left");
   // The parser treats `as const` as a type with this name.
-  if (leftmost?.type === "Identifier" && nameOf(leftmost) !== "const") refer(leftmost, meaning, scope);
+  if (leftmost?.type === "Identifier" && getName(leftmost) !== "const") refer(leftmost, meaning, scope);
   visitUnder(
     node,
     Object.keys(node).filter((other) => other !== property),
@@ -73,19 +73,19 @@ function visitNamed(node: Node, property: string, meaning: Meaning, scope: Scope
 
 function visitConditionalType(node: Node, scope: Scope, refer: Refer): void {
   visitUnder(node, ["checkType", "extendsType", "falseType"], scope, refer);
-  const inferred = children(node, "extendsType").flatMap(inferredIn);
-  visitUnder(node, ["trueType"], scopeWith(scope, inferred), refer);
+  const inferred = getChildren(node, "extendsType").flatMap(findInferredNames);
+  visitUnder(node, ["trueType"], createScope(scope, inferred), refer);
 }
 
 const visitPatterns = (node: Node, property: string, scope: Scope, refer: Refer, assigns: boolean): void => {
-  for (const pattern of children(node, property)) visitPattern(pattern, scope, refer, assigns);
+  for (const pattern of getChildren(node, property)) visitPattern(pattern, scope, refer, assigns);
 };
 
 /** Visits a pattern that declares names or, with `assigns`, assigns to existing names and members. */
 function visitPattern(pattern: Node, scope: Scope, refer: Refer, assigns: boolean): void {
   const inside = (...properties: string[]) => {
     for (const property of properties)
-      for (const inner of children(pattern, property)) visitPattern(inner, scope, refer, assigns);
+      for (const inner of getChildren(pattern, property)) visitPattern(inner, scope, refer, assigns);
   };
   switch (pattern.type) {
     case "Identifier":

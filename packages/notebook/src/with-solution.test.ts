@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withSolution } from "./with-solution.ts";
+import { insertSolution } from "./with-solution.ts";
 
 const play = ["Next", 'Lose "Copy"'];
 const written = 'solution: ["Next", "Lose \\"Copy\\""]';
@@ -22,17 +22,19 @@ test.each([
     'f({ goal: { text: "Lose" } }, { "goal": { text: "Win", NEW } });',
   ],
 ])("only the solution changes in %j", (source, expected) => {
-  expect(withSolution(source, "Win", play)).toBe(expected.replace("NEW", written));
+  expect(insertSolution(source, "Win", play)).toBe(expected.replace("NEW", written));
 });
 
 test("a goal that is only a text becomes an object", () => {
-  expect(withSolution('f({ goal: "Win" });', "Win", play)).toBe(`f({ goal: { text: "Win", ${written} } });`);
+  expect(insertSolution('f({ goal: "Win" });', "Win", play)).toBe(
+    `f({ goal: { text: "Win", ${written} } });`,
+  );
 });
 
 test("values of inputs are written as an author would", () => {
-  expect(withSolution('f({ goal: { text: "Win" } });', "Win", [{ set: { skewMs: 80, to: "A" } }])).toContain(
-    'solution: [{ set: { skewMs: 80, to: "A" } }]',
-  );
+  expect(
+    insertSolution('f({ goal: { text: "Win" } });', "Win", [{ set: { skewMs: 80, to: "A" } }]),
+  ).toContain('solution: [{ set: { skewMs: 80, to: "A" } }]');
 });
 
 test.each([
@@ -41,5 +43,5 @@ test.each([
   'f({ goal: { text: "Win" } }, { goal: { text: "Win" } });',
   'f({ goal: { text: "Win" }',
 ])("%j has no single place for the solution", (source) => {
-  expect(withSolution(source, "Win", play)).toBeNull();
+  expect(insertSolution(source, "Win", play)).toBeNull();
 });

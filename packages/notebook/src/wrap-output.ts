@@ -1,8 +1,8 @@
 /** Changes the source of a cell so that one of its outputs passes through a function call first. */
 import type { Import } from "./imports.ts";
-import { homeOf, rootModule } from "./root-module.ts";
+import { findSourceModule, rootModule } from "./root-module.ts";
 import { type Cell, parseCell } from "./parse-cell.ts";
-import { child, children, nameOf, type Node, parseProgram } from "./syntax.ts";
+import { getChild, getChildren, getName, type Node, parseProgram } from "./syntax.ts";
 
 /** An expression that takes the place of a value. */
 export type Wrapper = {
@@ -33,34 +33,34 @@ export function wrapOutput(
 ): string | null {
   const parsed = parseCell(source);
   if (!parsed.ok) return null;
-  const body = children(parseProgram(source), "body").filter(({ type }) => type !== "EmptyStatement");
-  const shown = sitesOf(body, count)?.[place];
+  const body = getChildren(parseProgram(source), "body").filter(({ type }) => type !== "EmptyStatement");
+  const shown = findOutputSites(body, count)?.[place];
   if (shown === undefined || shown.value.type === "SpreadElement") return null;
-  const { statement, value } = keepsDefinition ? shown : (definitionOf(shown.value, body) ?? shown);
+  const { statement, value } = keepsDefinition ? shown : (findDefinition(shown.value, body) ?? shown);
 
-  const free = freeNames(source, parsed.cell);
-  const { local, patches } = importing(source, parsed.cell.imports, wrapper, free);
-  const indent = indentAt(source, value.start);
-  const name = nameOf(value) || free("_original");
+  const free = createNameGenerator(source, parsed.cell);
+  const { local, patches } = planImports(source, parsed.cell.imports, wrapper, free);
+  const indent = getIndent(source, value.start);
+  const name = getName(value) || free("_original");
   if (value.type !== "Identifier") {
-    const text = `const ${name} = ${movedText(source, value, indent)};\n`;
+    const text = `const ${name} = ${reindent(source, value, indent)};\n`;
     patches.push({ start: statement.start, end: statement.start, text });
   }
   const text = wrapper.write(name, local).replaceAll("\n", `\n${indent}`);
-  return patched(source, [...patches, { start: value.start, end: value.end, text }]);
+  return applyPatches(source, [...patches, { start: value.start, end: value.end, text }]);
 }
 
 /** The expressions that give the outputs, in order; null if their number is not `count`. */
-function sitesOf(body: readonly Node[], count: number): Site[] | null {
+function findOutputSites(body: readonly Node[], count: number): Site[] | null {
   const sites: Site[] = [];
   for (const statement of body) {
     if (statement.type !== "ExpressionStatement") continue;
-    const expression = child(statement, "expression")!;
-    const callee = child(expression, "callee");
-    const [argument = expression] = children(expression, "arguments");
-    if (nameOf(callee) === "show") sites.push({ statement, value: argument });
-    else if (callee !== null && nameOf(child(callee, "object")) === "console") {
-      if (nameOf(child(callee, "property")) === "table") sites.push({ statement, value: argument });
+    const expression = getChild(statement, "expression")!;
+    const callee = getChild(expression, "callee");
+    const [argument = expression] = getChildren(expression, "arguments");
+    if (getName(callee) === "show") sites.push({ statement, value: argument });
+    else if (callee !== null && getName(getChild(callee, "object")) === "console") {
+      if (getName(getChild(callee, "property")) === "table") sites.push({ statement, value: argument });
     }
     // The last expression has no output if its value is undefined.
     else if (statement === body.at(-1) && sites.length < count) sites.push({ statement, value: expression });
@@ -69,18 +69,21 @@ function sitesOf(body: readonly Node[], count: number): Site[] | null {
 }
 
 /** The definition `const name = ...` of a name; null if the value is no such name. */
-function definitionOf(value: Node, body: readonly Node[]): Site | null {
+function findDefinition(value: Node, body: readonly Node[]): Site | null {
   if (value.type !== "Identifier") return null;
   for (const statement of body) {
-    const [only, second] = statement["kind"] === "const" ? children(statement, "declarations") : [];
-    if (only !== undefined && second === undefined && nameOf(child(only, "id")) === nameOf(value))
-      return { statement, value: child(only, "init")! };
+    const [only, second] = statement["kind"] === "const" ? getChildren(statement, "declarations") : [];
+    if (only !== undefined && second === undefined && getName(getChild(only, "id")) === getName(value))
+      return { statement, value: getChild(only, "init")! };
   }
   return null;
 }
 
 /** Returns a function that gives a name which the cell neither defines nor uses: the wanted one, or one with a number. */
-function freeNames(source: string, { declares, references, imports }: Cell): (wanted: string) => string {
+function createNameGenerator(
+  source: string,
+  { declares, references, imports }: Cell,
+): (wanted: string) => string {
   const taken = new Set([
     ...(source.match(/\b_\w+/g) ?? []), // private names are not among the declarations
     ...[...declares, ...references].map(({ name }) => name),
@@ -94,12 +97,17 @@ function freeNames(source: string, { declares, references, imports }: Cell): (wa
 }
 
 /** The local names of the wrapper's imports, and the patch that adds the missing ones. */
-function importing(source: string, all: readonly Import[], wrapper: Wrapper, free: (name: string) => string) {
-  const textOf = ({ start, end }: Import) => source.slice(start, end);
-  const own = all.filter((one) => one.module === wrapper.module && /^import\s*\{/.test(textOf(one)));
+function planImports(
+  source: string,
+  all: readonly Import[],
+  wrapper: Wrapper,
+  free: (name: string) => string,
+) {
+  const getText = ({ start, end }: Import) => source.slice(start, end);
+  const own = all.filter((one) => one.module === wrapper.module && /^import\s*\{/.test(getText(one)));
   const fromRoot = all
-    .filter((one) => one.module === rootModule && /^import\s*\{/.test(textOf(one)))
-    .flatMap(({ names }) => names.filter(({ imported }) => homeOf(imported) === wrapper.module));
+    .filter((one) => one.module === rootModule && /^import\s*\{/.test(getText(one)))
+    .flatMap(({ names }) => names.filter(({ imported }) => findSourceModule(imported) === wrapper.module));
   const present = [...fromRoot, ...own.flatMap(({ names }) => names)];
   const known = new Map(present.map(({ imported, local }) => [imported, local]));
   const local = (imported: string) => known.get(imported) ?? free(imported);
@@ -109,11 +117,11 @@ function importing(source: string, all: readonly Import[], wrapper: Wrapper, fre
   const patches: Patch[] = [];
   if (missing.length === 0) return { local, patches };
 
-  const list = own.find((one) => one.names.length > 0 && !/\/[/*]/.test(textOf(one)));
+  const list = own.find((one) => one.names.length > 0 && !/\/[/*]/.test(getText(one)));
   const last = all.at(-1);
   const line = `import { ${missing.join(", ")} } from ${JSON.stringify(wrapper.module)};`;
   if (list !== undefined) {
-    const names = textOf(list).split("}", 1)[0]!.trimEnd().replace(/,$/, "");
+    const names = getText(list).split("}", 1)[0]!.trimEnd().replace(/,$/, "");
     const at = list.start + names.length;
     const gap = names.includes("\n") ? ",\n  " : ", ";
     patches.push({ start: at, end: at, text: gap + missing.join(gap) });
@@ -123,18 +131,18 @@ function importing(source: string, all: readonly Import[], wrapper: Wrapper, fre
 }
 
 /** The spaces at the beginning of the line that contains an offset. */
-const indentAt = (source: string, offset: number): string =>
+const getIndent = (source: string, offset: number): string =>
   /^[ \t]*/.exec(source.slice(source.lastIndexOf("\n", offset) + 1, offset))![0];
 
 /** The text of an expression for a place at the top level. The lines of strings must not change. */
-function movedText(source: string, { type, start, end }: Node, indent: string): string {
+function reindent(source: string, { type, start, end }: Node, indent: string): string {
   const text = source.slice(start, end);
   const moved = /[`\\]/.test(text) ? text : text.replaceAll(`\n${indent}`, "\n");
   return type === "SequenceExpression" ? `(${moved})` : moved;
 }
 
 /** Patches at the same offset keep their order. */
-function patched(source: string, patches: readonly Patch[]): string {
+function applyPatches(source: string, patches: readonly Patch[]): string {
   let result = "";
   let done = 0;
   for (const { start, end, text } of patches.toSorted((a, b) => a.start - b.start)) {

@@ -45,7 +45,7 @@ function readNumbers(segment: string): number[] {
 }
 
 /** The source column of a generated column. Without a mapping, it is the same column. */
-export function sourceColumn(columns: Columns, line: number, column: number): number {
+export function toSourceColumn(columns: Columns, line: number, column: number): number {
   const segment = columns[line]?.findLast(({ generated }) => generated <= column);
   return segment === undefined ? column : segment.source + (column - segment.generated);
 }

@@ -3,10 +3,10 @@
  * nothing else.
  */
 import { rememberParsed, servicesModule } from "@lightcone/notebook";
-import { withCountedRounds } from "./loops/count-rounds.ts";
+import { instrumentLoops } from "./loops/count-rounds.ts";
 import type { CellSource } from "./result.ts";
-import { forServices, modulesImportedBy } from "./services.ts";
-import { placesIn } from "./source-map.ts";
+import { compileForServices, findImportedModules } from "./services.ts";
+import { createPositionMapper } from "./source-map.ts";
 import { transpile, type Transpiled } from "./transpile.ts";
 
 /** `cells` has the order of the chain. `isAsync`: they are compiled for services. */
@@ -19,13 +19,13 @@ type Written = {
 
 /** A cell with the code that runs. */
 export const compileCell = (cell: Transpiled, isAsync: boolean): Transpiled =>
-  withCountedRounds(isAsync ? forServices(cell) : cell);
+  instrumentLoops(isAsync ? compileForServices(cell) : cell);
 
 /** The field `compiled` for a request with this chain. It runs nothing. Undefined after an error, which the run reports. */
 export function compileChain(chain: readonly CellSource[]): string | undefined {
   const transpiled = chain.map(transpile).flatMap((result) => (result.ok ? [result.transpiled] : []));
   if (transpiled.length < chain.length) return undefined;
-  const isAsync = modulesImportedBy(transpiled).has(servicesModule);
+  const isAsync = findImportedModules(transpiled).has(servicesModule);
   try {
     const cells = transpiled.map((each) => {
       const { code, cell, map } = compileCell(each, isAsync);
@@ -43,7 +43,7 @@ export function readCompiledChain(chain: readonly CellSource[], text: string): C
   const cells = chain.map(({ id, source }, place) => {
     const { code, cell, map } = written.cells[place]!;
     rememberParsed(source, { ok: true, cell });
-    return { id, source, code, cell, map, placeOf: placesIn(code, map) };
+    return { id, source, code, cell, map, placeOf: createPositionMapper(code, map) };
   });
   return { isAsync: written.isAsync, cells };
 }

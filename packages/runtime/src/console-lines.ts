@@ -13,10 +13,10 @@ type Line = readonly [level: Level, ...values: unknown[]];
 type Memory = { readonly counts: Map<string, number>; readonly starts: Map<string, number> };
 type Method = (values: readonly unknown[], memory: Memory, timeMs: () => number) => Line | void;
 
-const labelIn = ([label = "default"]: readonly unknown[]) => String(label);
+const getLabel = ([label = "default"]: readonly unknown[]) => String(label);
 
 const timeLog: Method = (values, { starts }, timeMs) => {
-  const label = labelIn(values);
+  const label = getLabel(values);
   const start = starts.get(label);
   if (start === undefined) return ["warn", `No timer has the label "${label}".`];
   return ["log", `${label}: ${Number((timeMs() - start).toFixed(3))}ms`, ...values.slice(1)];
@@ -28,22 +28,22 @@ const methods: Readonly<Record<FurtherMethod, Method>> = {
   assert: ([holds, ...values]) =>
     holds ? undefined : ["warn", values.length > 0 ? "Assertion failed:" : "Assertion failed", ...values],
   count(values, { counts }) {
-    const label = labelIn(values);
+    const label = getLabel(values);
     const count = (counts.get(label) ?? 0) + 1;
     counts.set(label, count);
     return ["log", `${label}: ${count}`];
   },
-  countReset: (values, { counts }) => void counts.delete(labelIn(values)),
+  countReset: (values, { counts }) => void counts.delete(getLabel(values)),
   dir: ([value]) => ["log", value],
   group,
   groupCollapsed: group,
   groupEnd() {},
   time(values, { starts }, timeMs) {
-    if (!starts.has(labelIn(values))) starts.set(labelIn(values), timeMs());
+    if (!starts.has(getLabel(values))) starts.set(getLabel(values), timeMs());
   },
   timeEnd(values, memory, timeMs) {
     const line = timeLog(values.slice(0, 1), memory, timeMs);
-    memory.starts.delete(labelIn(values));
+    memory.starts.delete(getLabel(values));
     return line;
   },
   timeLog,
@@ -51,7 +51,10 @@ const methods: Readonly<Record<FurtherMethod, Method>> = {
 };
 
 /** The counters and timers last for one run of a chain. */
-export function furtherPrinter(print: Printer, surroundings: ConsoleSurroundings): Printer<FurtherMethod> {
+export function createFurtherPrinter(
+  print: Printer,
+  surroundings: ConsoleSurroundings,
+): Printer<FurtherMethod> {
   const memories = new WeakMap<object, Memory>();
   return (method, values, from) => {
     const owner = surroundings.process() ?? surroundings;

@@ -41,18 +41,18 @@ let calls = 0;
 export const printTo = (next: Destination | null): void => void (destination = next);
 
 /** The number of console calls so far. Work that prints stays in one worker, so that no line is lost or out of order. */
-export const consoleCalls = (): number => calls;
+export const countConsoleCalls = (): number => calls;
 
 /** Keeps the running work in one worker, because it has something to tell the reader. */
 export const countAsPrint = (): void => void (calls += 1);
 
 /** The function `show` of an earlier cell. */
-export const showOf = (from: string) => (value: unknown, caption?: unknown) => {
+export const createShow = (from: string) => (value: unknown, caption?: unknown) => {
   countAsPrint();
   destination?.print("show", [value, caption], from);
 };
 
-export function consoleOf(from: string | null): Console {
+export function createConsole(from: string | null): Console {
   const method =
     (name: Level | "table") =>
     (...values: readonly unknown[]) => {

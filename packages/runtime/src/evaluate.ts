@@ -1,10 +1,10 @@
-import { messageAbout } from "@lightcone/notebook/code-failure";
+import { formatFailure } from "@lightcone/notebook/code-failure";
 import { helperName } from "@lightcone/services/compile";
-import { callersOf, positionOf } from "./callers.ts";
-import { functionIn, linesBefore } from "./compile.ts";
-import { furtherPrinter } from "./console-lines.ts";
-import { consoleOf, printTo, showOf } from "./console.ts";
-import { type Failure, failureOf, isOverflow, overBudget } from "./failure.ts";
+import { listCallers, toSourcePosition } from "./callers.ts";
+import { compileFunction, countHeaderLines } from "./compile.ts";
+import { createFurtherPrinter } from "./console-lines.ts";
+import { createConsole, printTo, createShow } from "./console.ts";
+import { type Failure, describeFailure, isOverflow, describeBudgetFailure } from "./failure.ts";
 import { freezeDeeply, isObject } from "./freeze.ts";
 import { inspect } from "./inspect/inspect.ts";
 import type { Exports, Script } from "./library.ts";
@@ -15,14 +15,14 @@ import type { Budget } from "./meter.ts";
 import { hooksName, openNodeMemory } from "./node-memory.ts";
 import type { Outputs } from "./outputs.ts";
 import type { Prepared } from "./prepare.ts";
-import { descriptorOf, valuesOf } from "./pristine.ts";
-import { prelude, type Prelude } from "./realm/prelude.ts";
+import { getOwnPropertyDescriptor, getValues } from "./primordials.ts";
+import { prepareRealm, type PreparedRealm } from "./realm/prepare-realm.ts";
 import type { Realm } from "./realm/realm.ts";
 import type { CellError } from "./result.ts";
 import { openScripts } from "./scripts.ts";
-import { type Bindings, helperIn, siteOf } from "./services.ts";
-import { frameOf, framesIn, framesOf, type Frame } from "./stack.ts";
-import { isStandIn, type Names } from "./stand-ins.ts";
+import { type Bindings, getServicesHelper, getErrorSite } from "./services.ts";
+import { findErrorFrame, parseFrames, readFrames, type Frame } from "./stack.ts";
+import { isProxy, type Names } from "./proxies.ts";
 import type { WarmRealm } from "./warm-realm.ts";
 import type { Transpiled } from "./transpile.ts";
 
@@ -62,17 +62,17 @@ type Context = {
 /** Prepares a realm, runs cells in it in order, and restores it. Returns the error that ended the run, or null. */
 export function evaluate(cells: readonly Prepared[], context: Context): CellError | null {
   const { warmRealm } = context;
-  const prepared = warmRealm?.prepared ?? prelude(context.realm, context.seed);
-  let isRestored = false; // without an error, `evaluateIn` leaves a restored realm
+  const prepared = warmRealm?.prepared ?? prepareRealm(context.realm, context.seed);
+  let isRestored = false; // without an error, `evaluatePrepared` leaves a restored realm
   const { print } = context.outputs;
-  const helper = helperIn(context.bindings);
+  const helper = getServicesHelper(context.bindings);
   const surroundings = { process: () => helper?.owner() ?? null, timeMs: context.timeMs };
-  printTo({ print, printFurther: furtherPrinter(print, surroundings) });
+  printTo({ print, printFurther: createFurtherPrinter(print, surroundings) });
   helper?.listenToCaught(context.onCaught);
   try {
     if (warmRealm === null) freezeDeeply([context.entryPoints], prepared.intrinsics);
     if (context.bindings !== null) freezeDeeply([...context.bindings.values()], prepared.intrinsics);
-    const error = evaluateIn(prepared, cells, context);
+    const error = evaluatePrepared(prepared, cells, context);
     isRestored = error === null;
     return error;
   } finally {
@@ -83,7 +83,11 @@ export function evaluate(cells: readonly Prepared[], context: Context): CellErro
 }
 
 /** Runs the course's own modules that the cells import, and then the cells. */
-function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Context): CellError | null {
+function evaluatePrepared(
+  prepared: PreparedRealm,
+  cells: readonly Prepared[],
+  context: Context,
+): CellError | null {
   const { budget, isSuspended } = context;
   const load = openScripts(prepared, context);
   const modules: Record<string, Exports> = {};
@@ -93,10 +97,10 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
     for (const { module, line, column } of cell.ownImports) {
       const outcome = attempt(() => (modules[module] ??= load(module)));
       if (isSuspended()) return null;
-      if (budget.exhaustion() !== null) return { ...overBudget(budget), cell: id, line, column };
+      if (budget.exhaustion() !== null) return { ...describeBudgetFailure(budget), cell: id, line, column };
       if (!("thrown" in outcome)) continue;
-      const failure = failureOf(outcome.thrown);
-      const detail = { code: "module-failed", cause: messageAbout("It", failure) } as const;
+      const failure = describeFailure(outcome.thrown);
+      const detail = { code: "module-failed", cause: formatFailure("It", failure) } as const;
       const message = `The module "${module}" fails while it loads: ${failure.message}`;
       return { kind: "runtime", message, hint: null, detail, cell: id, line, column };
     }
@@ -109,16 +113,15 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
   return runCells(prepared, linkedCells, context);
 }
 
-function runCells(prepared: Prelude, given: readonly Prepared[], context: Context): CellError | null {
+function runCells(prepared: PreparedRealm, given: readonly Prepared[], context: Context): CellError | null {
   const { realm, seed, outputs, budget, loops, warmRealm, works, isSuspended, marks, bindings } = context;
   const { intrinsics } = prepared;
-  const freeze = (values: readonly unknown[]) =>
-    freezeDeeply(values, intrinsics, (value) => !isStandIn(value));
+  const freeze = (values: readonly unknown[]) => freezeDeeply(values, intrinsics, (value) => !isProxy(value));
   const nodeMemories = given.map((cell, place) =>
     cell.isNodeMemory && place < given.length - 1
       ? openNodeMemory(cell, {
           later: given.slice(place + 1),
-          helper: helperIn(bindings),
+          helper: getServicesHelper(bindings),
           intrinsics,
           freeze,
         })
@@ -129,19 +132,19 @@ function runCells(prepared: Prelude, given: readonly Prepared[], context: Contex
       .slice(0, place)
       .reduce((each, earlier) => earlier?.unbox(each) ?? each, nodeMemories[place]?.cell ?? cell),
   );
-  const functionOf: typeof functionIn = (realm, ...code) =>
-    warmRealm === null || marks !== null ? functionIn(realm, ...code) : warmRealm.body(...code);
+  const compileBody: typeof compileFunction = (realm, ...code) =>
+    warmRealm === null || marks !== null ? compileFunction(realm, ...code) : warmRealm.body(...code);
   // The same cell has other values when it is compiled for services.
   const memory =
     marks === null && bindings === null ? (warmRealm?.memory(cells, seed, context.setting) ?? null) : null;
-  const above = linesBefore(realm);
+  const above = countHeaderLines(realm);
   const defined = new Map<string, unknown>();
   const share = ({ shares }: Prepared, names: Names) => {
     for (const [name, value] of Object.entries(names)) if (shares(name)) defined.set(name, value);
   };
   const fail = (failure: Failure, frame: Frame | null, place: number): CellError => {
     const cell = cells[frame?.cell ?? place] ?? cells[place]!;
-    const { line, column } = positionOf(frame, above, cell.transpiled);
+    const { line, column } = toSourcePosition(frame, above, cell.transpiled);
     const earlier = place < cells.length - 1 && { failedCell: cells[place]!.transpiled.id };
     return {
       ...failure,
@@ -153,14 +156,14 @@ function runCells(prepared: Prelude, given: readonly Prepared[], context: Contex
   };
   const failAt = (failure: Failure, error: unknown, place: number): CellError => {
     context.onThrow();
-    const frame = marks === null ? frameOf(error, place, isOverflow(failure)) : marks.frameOf(error);
-    const site = bindings && siteOf(error);
+    const frame = marks === null ? findErrorFrame(error, place, isOverflow(failure)) : marks.findFrame(error);
+    const site = bindings && getErrorSite(error);
     const isOfCell = cells.some(({ transpiled }) => transpiled.id === site?.cell);
     const located = { ...fail(failure, frame, place), ...(isOfCell && { ...site, column: null }) };
     if (failure.kind === "budget") return located;
     const frames =
-      frame === null || isOverflow(failure) ? [] : [frame, ...(marks?.openCalls() ?? framesOf(error))];
-    const callers = callersOf(frames, above, cells);
+      frame === null || isOverflow(failure) ? [] : [frame, ...(marks?.openCalls() ?? readFrames(error))];
+    const callers = listCallers(frames, above, cells);
     const during = marks === null ? outputs.explain(error) : null;
     return { ...located, ...(callers.length > 1 && { callers }), ...(during && { during }) };
   };
@@ -178,35 +181,35 @@ function runCells(prepared: Prelude, given: readonly Prepared[], context: Contex
     }
     const before = { events: budget.spent(), works: works() };
     if (isLast || isAnswer)
-      outputs.begin({ inspect, callersIn: (stack) => callersOf(framesIn(stack), above, cells) });
+      outputs.begin({ inspect, findCallers: (stack) => listCallers(parseFrames(stack), above, cells) });
     const provided = new Map<string, unknown>([
-      ["console", consoleOf(isLast ? null : transpiled.id)],
-      ["show", isLast ? outputs.show : showOf(transpiled.id)],
+      ["console", createConsole(isLast ? null : transpiled.id)],
+      ["show", isLast ? outputs.show : createShow(transpiled.id)],
     ]);
-    const scope = scopeOf(transpiled, [imported, defined, provided, bindings ?? new Map()]);
+    const scope = buildScope(transpiled, [imported, defined, provided, bindings ?? new Map()]);
     if (bindings !== null) scope.set(helperName, bindings.get(helperName));
     scope.set(watchName, watchLoop);
     const nodeMemory = nodeMemories[place] ?? null;
     if (nodeMemory !== null) scope.set(hooksName, nodeMemory.hooks);
     marks?.scope.forEach((value, name) => scope.set(name, value));
     const code = () => marks?.mark(transpiled.code, place, above) ?? transpiled.code;
-    const body = attempt(() => functionOf(realm, [...scope.keys()], code(), place));
-    if ("thrown" in body) return fail({ ...failureOf(body.thrown), kind: "syntax" }, null, place);
+    const body = attempt(() => compileBody(realm, [...scope.keys()], code(), place));
+    if ("thrown" in body) return fail({ ...describeFailure(body.thrown), kind: "syntax" }, null, place);
 
     const values = [...scope.values()];
     prepared.seed(transpiled.id, seed);
     const run = () => body.value(...values);
     const outcome = attempt(() => (nodeMemory === null ? run() : nodeMemory.evaluate(run, values)));
     // Restoring takes longer than most cells. It comes after freezing, in which a proxy may run the cell's code again.
-    if (!isLast && isDone(outcome)) freeze(valuesOf(outcome.value[1]));
+    if (!isLast && isDone(outcome)) freeze(getValues(outcome.value[1]));
     prepared.restore();
 
     const endless = loops.endless();
     if (endless !== null) return endless;
     if (isSuspended()) return null;
     const exhaustion = budget.exhaustion();
-    if (exhaustion !== null) return failAt(overBudget(budget), exhaustion, place);
-    if (!isDone(outcome)) return failAt(failureOf(outcome.thrown), outcome.thrown, place);
+    if (exhaustion !== null) return failAt(describeBudgetFailure(budget), exhaustion, place);
+    if (!isDone(outcome)) return failAt(describeFailure(outcome.thrown), outcome.thrown, place);
     const { 0: value, 1: names } = outcome.value; // by index, because the cell may have replaced the iterator
     if (isLast) {
       outputs.value(value);
@@ -228,7 +231,7 @@ type Outcome<Value> = { readonly value: Value } | { readonly thrown: unknown };
 
 /** Looks only at own properties, because a cell may have added others to `Object.prototype`. */
 const isDone = <Value>(outcome: Outcome<Value>): outcome is { readonly value: Value } =>
-  descriptorOf(outcome, "value") !== undefined;
+  getOwnPropertyDescriptor(outcome, "value") !== undefined;
 
 function attempt<Value>(run: () => Value): Outcome<Value> {
   try {
@@ -239,7 +242,7 @@ function attempt<Value>(run: () => Value): Outcome<Value> {
 }
 
 /** The value of each name that the cell imports or uses. If several sources have a name, the first one counts. */
-function scopeOf(
+function buildScope(
   { cell }: Transpiled,
   sources: readonly ReadonlyMap<string, unknown>[],
 ): Map<string, unknown> {

@@ -187,7 +187,7 @@ describe("failures", () => {
   test("a library that cannot be loaded is reported as a bug of the course", () => {
     const library = {
       ...toyLibrary,
-      doors: () => {
+      modules: () => {
         throw new Error("no entry points");
       },
     };

@@ -1,11 +1,11 @@
-import { exerciseOfTest } from "@lightcone/notebook";
-import { hasPositions, linesBefore } from "./compile.ts";
+import { parseTestId } from "@lightcone/notebook";
+import { hasPositions, countHeaderLines } from "./compile.ts";
 import { readCompiledChain } from "./compiled-chain.ts";
 import { openDivider } from "./division/divider.ts";
 import type { Answer, Divide, Work } from "./division/work.ts";
 import { evaluate } from "./evaluate.ts";
-import { failureOf, overBudget } from "./failure.ts";
-import { hostGlobalError } from "./host-globals.ts";
+import { describeFailure, describeBudgetFailure } from "./failure.ts";
+import { checkHostGlobals } from "./host-globals.ts";
 import { inspect } from "./inspect/inspect.ts";
 import type { Describer, Library, Meter } from "./library.ts";
 import { type Marks, openMarks } from "./locate/marks.ts";
@@ -97,10 +97,10 @@ function runOnce(
   const emit = (output: Output) => host.emit?.(output);
   const caught = openCaughtNames(
     request,
-    () => linesBefore(host.realm),
+    () => countHeaderLines(host.realm),
     (names) => host.onCaughtNames?.(names),
   );
-  const outputs = openOutputs(host.library, emit, askingOf(request, host), budget, request);
+  const outputs = openOutputs(host.library, emit, createQuestionHandler(request, host), budget, request);
   const cell = request.chain.at(-1)?.id ?? "";
   const loops = openLoopWatch({
     lastCell: cell,
@@ -140,7 +140,7 @@ function runOnce(
       return request.seedOffset ?? 0;
     },
   };
-  const entryPoints = () => (host.warmRealm ?? host.library).doors(current, divide);
+  const entryPoints = () => (host.warmRealm ?? host.library).modules(current, divide);
   let hasThrown = false;
   const error = run(request, host, entryPoints, {
     outputs,
@@ -159,7 +159,10 @@ function runOnce(
 }
 
 /** Answers the question of a request. The answer has its own budget, because it is not part of the chain. */
-function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: Host): Asking | null {
+function createQuestionHandler(
+  { ask, budget: limit }: RunRequest,
+  { library, onProgress }: Host,
+): Asking | null {
   if (!ask) return null;
   const { shown, question } = ask;
   const answer = (value: unknown, describer?: Describer): Shown | null => {
@@ -167,7 +170,8 @@ function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: H
     try {
       return library.answer?.(value, question, budget, describer) ?? null;
     } catch (thrown) {
-      const { message } = budget.exhaustion() === null ? failureOf(thrown) : overBudget(budget);
+      const { message } =
+        budget.exhaustion() === null ? describeFailure(thrown) : describeBudgetFailure(budget);
       return { type: "refused", data: { message } };
     } finally {
       budget.close();
@@ -182,7 +186,7 @@ class Suspension extends Error {}
 function run(
   { chain, compiled, seed, budget, failingSeeds, seedOffset }: RunRequest,
   host: Host,
-  openEntryPoints: () => ReturnType<Library["doors"]>,
+  openEntryPoints: () => ReturnType<Library["modules"]>,
   context: Pick<
     Parameters<typeof evaluate>[1],
     "outputs" | "budget" | "loops" | "works" | "isSuspended" | "marks" | "timeMs" | "onCaught" | "onThrow"
@@ -199,8 +203,8 @@ function run(
     if ("error" in prepared) return prepared.error;
     const { realm, warmRealm = null } = host;
     const { scripts = {}, classes = [] } = host.library;
-    const answer = exerciseOfTest(chain.at(-1)?.id ?? "");
-    const refusal = answer === null ? null : hostGlobalError(prepared, answer, realm);
+    const answer = parseTestId(chain.at(-1)?.id ?? "");
+    const refusal = answer === null ? null : checkHostGlobals(prepared, answer, realm);
     if (refusal !== null) return refusal;
     const frozenClasses = answer !== null && host.isDisposable ? classes : null;
     return evaluate(prepared.cells, {

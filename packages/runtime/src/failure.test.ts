@@ -1,7 +1,7 @@
-import { messageAbout } from "@lightcone/notebook/code-failure";
+import { formatFailure } from "@lightcone/notebook/code-failure";
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { failureOf } from "./failure.ts";
+import { describeFailure } from "./failure.ts";
 
 const { send, setTimer } = effects();
 
@@ -16,7 +16,7 @@ function detailWith(Ask) {
   try {
     return simulate(protocol, { nodes: 1, model: steady({ latencyMs: 1 }) });
   } catch (error) {
-    return failureOf(error).detail;
+    return describeFailure(error).detail;
   }
 }
 
@@ -34,15 +34,16 @@ test.each([
 
 test.each([null, "text", { code: "other" }, { code: "bad-handler", handler: {} }])(
   "the detail %j of a cell's own error is dropped",
-  (detail) => expect(failureOf(Object.assign(new Error("No."), { detail }))).not.toHaveProperty("detail"),
+  (detail) =>
+    expect(describeFailure(Object.assign(new Error("No."), { detail }))).not.toHaveProperty("detail"),
 );
 
 test("an undefined name is a field", () => {
-  const { detail } = failureOf(new ReferenceError("Can't find variable: leader"));
+  const { detail } = describeFailure(new ReferenceError("Can't find variable: leader"));
   expect(detail).toEqual({ code: "undefined-name", name: "leader" });
 });
 
 test("a failure of the whole code can have another subject", () => {
-  expect(failureOf(3).message).toBe("The cell threw 3.");
-  expect(messageAbout("The code", failureOf(3))).toBe("The code threw 3.");
+  expect(describeFailure(3).message).toBe("The cell threw 3.");
+  expect(formatFailure("The code", describeFailure(3))).toBe("The code threw 3.");
 });

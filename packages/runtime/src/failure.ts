@@ -1,9 +1,9 @@
-import { cellFailed } from "@lightcone/notebook/code-failure";
-import { errorText, isError } from "./inspect/class-name.ts";
+import { describeCellFailure } from "@lightcone/notebook/code-failure";
+import { formatError, isError } from "./inspect/class-name.ts";
 import { inspect } from "./inspect/inspect.ts";
-import { cut, grouped } from "./inspect/text.ts";
+import { cut, groupDigits } from "./inspect/text.ts";
 import type { Budget } from "./meter.ts";
-import { descriptorOf } from "./pristine.ts";
+import { getOwnPropertyDescriptor } from "./primordials.ts";
 import type { CellError } from "./result.ts";
 
 /** A thrown value as a message, without its position. */
@@ -12,43 +12,47 @@ export type Failure = Pick<CellError, "kind" | "message" | "hint" | "detail">;
 const longest = 1000;
 
 /** Describes any value that a cell threw. Inspecting it may throw again. */
-export function failureOf(thrown: unknown): Failure {
+export function describeFailure(thrown: unknown): Failure {
   try {
-    return failureOfValue(thrown);
+    return describeThrownValue(thrown);
   } catch {
-    return { kind: "runtime", ...cellFailed("threw a value that cannot be looked at."), hint: throwError };
+    return {
+      kind: "runtime",
+      ...describeCellFailure("threw a value that cannot be looked at."),
+      hint: throwError,
+    };
   }
 }
 
 const throwError = 'Throw an error, `throw new Error("...")`: then the page can show its line.';
 
-function failureOfValue(thrown: unknown): Failure {
+function describeThrownValue(thrown: unknown): Failure {
   if (!isError(thrown))
     return {
       kind: "runtime",
-      ...cellFailed(`threw ${cut(inspect(thrown), longest).kept}.`),
+      ...describeCellFailure(`threw ${cut(inspect(thrown), longest).kept}.`),
       hint: throwError,
     };
-  const text = cut(errorText(thrown), longest).kept;
-  const unknown = undefinedNameIn(text);
+  const text = cut(formatError(thrown), longest).kept;
+  const unknown = findUndefinedName(text);
   if (unknown !== undefined)
     return {
       kind: "name",
       message: `${unknown} is not defined.`,
-      hint: hintFor(unknown),
+      hint: findHint(unknown),
       detail: { code: "undefined-name", name: unknown },
     };
   return {
     kind: "runtime",
     message: text,
     hint: hints.find(({ pattern }) => pattern.test(text))?.hint ?? null,
-    ...badHandlerIn(thrown),
+    ...copyHandlerDetail(thrown),
   };
 }
 
 /** Copies the detail of the simulator's mistake. A cell can throw an error with any `detail`. */
-function badHandlerIn(thrown: object): Pick<Failure, "detail"> {
-  const { code, handler, protocol } = Object(descriptorOf(thrown, "detail")?.value) as Record<
+function copyHandlerDetail(thrown: object): Pick<Failure, "detail"> {
+  const { code, handler, protocol } = Object(getOwnPropertyDescriptor(thrown, "detail")?.value) as Record<
     string,
     unknown
   >;
@@ -62,7 +66,7 @@ const isName = (value: unknown): value is string => typeof value === "string" &&
 const unknownName =
   /^ReferenceError: (?:(\S+) is not defined|(?:Can't find variable:|assignment to undeclared variable) (\S+))$/;
 
-export const undefinedNameIn = (errorText: string): string | undefined =>
+export const findUndefinedName = (errorText: string): string | undefined =>
   unknownName
     .exec(errorText)
     ?.slice(1)
@@ -91,7 +95,8 @@ const elsewhere: readonly (readonly [names: RegExp, hint: string])[] = [
   [/^(Buffer|__dirname|__filename|global)$/, "A cell runs in the browser, without Node and its files."],
 ];
 
-const hintFor = (name: string): string => elsewhere.find(([names]) => names.test(name))?.[1] ?? undefinedHint;
+const findHint = (name: string): string =>
+  elsewhere.find(([names]) => names.test(name))?.[1] ?? undefinedHint;
 
 /** Engines report a stack overflow at different points of a recursion, and optimization makes it vary from run to run. */
 const overflow = /^(RangeError: Maximum call stack size exceeded|InternalError: too much recursion)/;
@@ -109,8 +114,8 @@ const hints: readonly { readonly pattern: RegExp; readonly hint: string }[] = [
   },
 ];
 
-export const overBudget = ({ limit }: Budget): Failure => ({
+export const describeBudgetFailure = ({ limit }: Budget): Failure => ({
   kind: "budget",
-  message: `The budget of ${grouped(limit)} simulated events is used up.`,
+  message: `The budget of ${groupDigits(limit)} simulated events is used up.`,
   hint: "Simulate less: a shorter `until`, fewer nodes, fewer seeds, or smaller bounds.",
 });

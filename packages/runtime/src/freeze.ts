@@ -1,14 +1,21 @@
-import { defineProperty, descriptorOf, freeze, ownKeys, setPrototypeOf, uncurried } from "./pristine.ts";
+import {
+  defineProperty,
+  getOwnPropertyDescriptor,
+  freeze,
+  ownKeys,
+  setPrototypeOf,
+  uncurryThis,
+} from "./primordials.ts";
 
 const OriginalMap = Map;
 const OriginalSet = Set;
 const { hasOwn } = Object;
 const { isView } = ArrayBuffer;
-const isPrototypeOf = uncurried(Object.prototype.isPrototypeOf);
-const has = uncurried(Set.prototype.has);
-const add = uncurried(Set.prototype.add);
-const forEachInMap = uncurried(Map.prototype.forEach);
-const forEachInSet = uncurried(Set.prototype.forEach);
+const isPrototypeOf = uncurryThis(Object.prototype.isPrototypeOf);
+const has = uncurryThis(Set.prototype.has);
+const add = uncurryThis(Set.prototype.add);
+const forEachInMap = uncurryThis(Map.prototype.forEach);
+const forEachInSet = uncurryThis(Set.prototype.forEach);
 
 /**
  * Freezes values and everything that they refer to, so that no cell can change what another one sees. The methods that
@@ -50,7 +57,7 @@ export const isObject = (value: unknown): value is object =>
 function freezeOne(object: object, visit: (value: unknown) => void): void {
   const keys = ownKeys(object);
   for (let at = 0; at < keys.length; at += 1) {
-    const descriptor = descriptorOf(object, keys[at]!);
+    const descriptor = getOwnPropertyDescriptor(object, keys[at]!);
     if (descriptor !== undefined && hasOwn(descriptor, "value")) visit(descriptor.value);
   }
   if (isPrototypeOf(OriginalMap.prototype, object)) {
@@ -69,7 +76,7 @@ function freezeOne(object: object, visit: (value: unknown) => void): void {
 
 function refuse(collection: object, kind: string, methods: readonly string[]): void {
   for (let at = 0; at < methods.length; at += 1) {
-    // Each method needs its own function, because a stand-in belongs to one object.
+    // Each method needs its own function, because a proxy belongs to one object.
     const value = () => {
       throw new TypeError(`Cannot change this ${kind}: it is read-only, because another cell made it.`);
     };

@@ -16,7 +16,7 @@ const portable = new Set([
 ]);
 
 /** The first use of another global by the answer, such as `URL` or `name`. It would pass here and fail when it is graded. */
-export function hostGlobalError(
+export function checkHostGlobals(
   { cells, bindings }: { readonly cells: readonly Prepared[]; readonly bindings: Bindings | null },
   answer: string,
   realm: Realm,

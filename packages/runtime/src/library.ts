@@ -33,7 +33,7 @@ export type Script = (
  * `packages/cell-library/src/library.ts`.
  */
 export type Library = {
-  /** The names of all modules, if `doors` returns only those that are loaded. */
+  /** The names of all modules, if `modules` returns only those that are loaded. */
   readonly names?: readonly string[];
   /** The names of further modules, which only the test of an exercise may import. */
   readonly namesForTests?: readonly string[];
@@ -47,7 +47,7 @@ export type Library = {
    * The exports of each module, by the name that an import uses. Long-running functions spend their events on the
    * meter, and pass work with independent parts to `divide`.
    */
-  doors(meter: Meter, divide: Divide): Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  modules(meter: Meter, divide: Divide): Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /** Describes a value given to `show`, so that it can be drawn; null if the library does not know the value. */
   present(value: unknown, describer?: Describer, meter?: Meter): Shown | null;
   readonly runEvents?: RunEvents;
@@ -59,7 +59,7 @@ export type Library = {
 };
 
 /** Describes stacks and values for the library, in the way that the runtime does. */
-export type Describer = { callersIn(stack: string): readonly Caller[]; inspect(value: unknown): string };
+export type Describer = { findCallers(stack: string): readonly Caller[]; inspect(value: unknown): string };
 
 /** Connects prints and exceptions with the events of simulated runs. A run is identified by its `trace`. */
 export type RunEvents = {
@@ -69,13 +69,13 @@ export type RunEvents = {
     text: () => string,
   ): (EventPlace & { readonly seed: number; readonly trace: object | null }) | "captured" | null;
   /** Null unless the value is a run that has printed. `repeat` runs it again for its most important lines. */
-  printsOf(value: unknown): { readonly trace: object; readonly count: number; repeat(): Prints } | null;
+  findPrints(value: unknown): { readonly trace: object; readonly count: number; repeat(): Prints } | null;
   /** Empty unless the value is a run whose services have answered errors with the status 500. */
-  handlerErrorsOf?(value: unknown, describer: Describer): readonly HandlerError[];
+  findHandlerErrors?(value: unknown, describer: Describer): readonly HandlerError[];
   /** The event whose handler is running now; null outside of handlers. */
   runningEvent?(describer: Pick<Describer, "inspect">): FailedEvent | null;
   /** The event in which an error was thrown, and values that explain it; null if no handler threw it. */
-  exceptionOf(
+  explainException(
     error: unknown,
     describer: Describer,
   ): {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { toyLibrary } from "../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
 
-const library = { ...toyLibrary, doors: () => ({ "lightcone/numbers": { two: 2 } }) };
+const library = { ...toyLibrary, modules: () => ({ "lightcone/numbers": { two: 2 } }) };
 const run = (source: string, imports?: string[]) =>
   executeChain(
     { chain: [{ id: "a", source, imports }], seed: 1, budget: 10 },

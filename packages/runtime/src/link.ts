@@ -1,11 +1,11 @@
 import type { Import, ImportedName } from "@lightcone/notebook";
 import { isCourseModule } from "@lightcone/notebook/module-names";
-import { homeOf, rootModule, rootValues } from "@lightcone/notebook/root-module";
+import { findSourceModule, rootModule, rootValues } from "@lightcone/notebook/root-module";
 import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
 import type { Exports, Library } from "./library.ts";
 import type { CellError } from "./result.ts";
 
-type Modules = ReturnType<Library["doors"]>;
+type Modules = ReturnType<Library["modules"]>;
 
 /** The imports of a cell by their local names, or the error for the first one that fails. */
 export type Linked =
@@ -23,19 +23,19 @@ export function link(
   for (const statement of imports) {
     const { module } = statement;
     const isRoot = module === rootModule && !Object.hasOwn(entryPoints, module);
-    const missing = (isRoot ? homesOf(statement) : [module]).find(
+    const missing = (isRoot ? listSourceModules(statement) : [module]).find(
       (each) => !Object.hasOwn(entryPoints, each),
     );
     if (missing !== undefined)
-      return { ok: false, error: unknownModule(id, { ...statement, module: missing }, names) };
-    const exported = isRoot ? rootOf(entryPoints) : entryPoints[module]!;
+      return { ok: false, error: describeUnknownModule(id, { ...statement, module: missing }, names) };
+    const exported = isRoot ? collectRootExports(entryPoints) : entryPoints[module]!;
     for (const name of statement.names) {
       if (name.isTypeOnly) continue;
       if (name.imported !== "*" && !Object.hasOwn(exported, name.imported)) {
         const hint = isRoot
-          ? rootHint(name.imported, entryPoints)
-          : exportsHint(name.imported, Object.keys(exported).sort());
-        return { ok: false, error: unknownExport(id, statement, name, hint) };
+          ? suggestModules(name.imported, entryPoints)
+          : suggestExports(name.imported, Object.keys(exported).sort());
+        return { ok: false, error: describeUnknownExport(id, statement, name, hint) };
       }
       scope.set(name.local, name.imported === "*" ? exported : exported[name.imported]);
     }
@@ -44,22 +44,24 @@ export function link(
 }
 
 /** The modules whose code an import from the root needs. */
-const homesOf = ({ names }: Import): string[] =>
+const listSourceModules = ({ names }: Import): string[] =>
   names
     .filter(({ isTypeOnly }) => !isTypeOnly)
     .flatMap(({ imported }) => rootValues.filter((name) => imported === "*" || imported === name))
-    .map((name) => homeOf(name)!);
+    .map((name) => findSourceModule(name)!);
 
-/** The values of the root whose homes are loaded. They come from the library, so they use its meter. */
-function rootOf(entryPoints: Modules): Exports {
+/** The values of the root whose source modules are loaded. They come from the library, so they use its meter. */
+function collectRootExports(entryPoints: Modules): Exports {
   const entries = rootValues.flatMap((name) => {
-    const home = entryPoints[homeOf(name)!];
-    return home !== undefined && Object.hasOwn(home, name) ? [[name, home[name]] as const] : [];
+    const sourceModule = entryPoints[findSourceModule(name)!];
+    return sourceModule !== undefined && Object.hasOwn(sourceModule, name)
+      ? [[name, sourceModule[name]] as const]
+      : [];
   });
   return Object.freeze(Object.fromEntries(entries));
 }
 
-const unknownModule = (
+const describeUnknownModule = (
   cell: string,
   { module, line, column }: Import,
   names: readonly string[],
@@ -86,10 +88,10 @@ function adviseOnModule(module: string, names: readonly string[]): string {
   if (isCourseModule(module))
     return "Check the name. An answer can import a module of the course only if the starter code or a cell does.";
   if (names.length === 0) return "There are no modules that a cell can import here.";
-  return `A cell can import from ${listed(names)}.`;
+  return `A cell can import from ${formatNames(names)}.`;
 }
 
-const unknownExport = (
+const describeUnknownExport = (
   cell: string,
   { module }: Import,
   { imported, line, column }: ImportedName,
@@ -107,35 +109,36 @@ const unknownExport = (
 const few = 8;
 
 /** Some of the names, quoted: those of whole packages first. */
-function listed(names: readonly string[]): string {
+function formatNames(names: readonly string[]): string {
   const short = [...names].sort((a, b) => a.split("/").length - b.split("/").length).slice(0, 3);
-  const quoted = (some: readonly string[]) => some.map((name) => `"${name}"`).join(", ");
-  if (names.length <= few) return quoted(names);
-  return `the packages of this course only, such as ${quoted(short)}. The editor suggests all of them while you type an import`;
+  const quoteNames = (some: readonly string[]) => some.map((name) => `"${name}"`).join(", ");
+  if (names.length <= few) return quoteNames(names);
+  return `the packages of this course only, such as ${quoteNames(short)}. The editor suggests all of them while you type an import`;
 }
 
 /** The exported names if there are few, else those that are similar to the one that is missing. */
-function exportsHint(missing: string, names: readonly string[]): string {
-  if (names.length <= few) return `It has ${code(names)}.`;
-  const similar = similarNames(missing, names);
+function suggestExports(missing: string, names: readonly string[]): string {
+  if (names.length <= few) return `It has ${formatAsCode(names)}.`;
+  const similar = findSimilarNames(missing, names);
   return similar.length > 0
-    ? `Similar names in it are ${code(similar)}.`
+    ? `Similar names in it are ${formatAsCode(similar)}.`
     : `It has ${names.length} other names. The editor lists them inside the braces of the import.`;
 }
 
 /** Names the loaded modules that have a name which the root lacks. */
-function rootHint(missing: string, entryPoints: Modules): string {
+function suggestModules(missing: string, entryPoints: Modules): string {
   const owners = Object.keys(entryPoints).filter((module) => Object.hasOwn(entryPoints[module]!, missing));
   if (owners.length > 0) return `Import it from ${owners.map((module) => `"${module}"`).join(" or ")}.`;
-  if (homeOf(missing) !== undefined && !rootValues.includes(missing)) return "It is a type, not a value.";
-  const similar = similarNames(missing, rootValues);
+  if (findSourceModule(missing) !== undefined && !rootValues.includes(missing))
+    return "It is a type, not a value.";
+  const similar = findSimilarNames(missing, rootValues);
   const others = `It has only the most common names; the others are in modules such as "lightcone/simulation" and "lightcone/checkers".`;
-  return similar.length > 0 ? `Similar names in it are ${code(similar)}. ${others}` : others;
+  return similar.length > 0 ? `Similar names in it are ${formatAsCode(similar)}. ${others}` : others;
 }
 
-function similarNames(missing: string, names: readonly string[]): string[] {
+function findSimilarNames(missing: string, names: readonly string[]): string[] {
   const start = missing.slice(0, 4).toLowerCase();
   return names.filter((name) => name.toLowerCase().includes(start)).slice(0, few);
 }
 
-const code = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(", ");
+const formatAsCode = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(", ");

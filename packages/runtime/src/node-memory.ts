@@ -1,5 +1,5 @@
 /**
- * A cell whose variables are a node's memory. Later cells get stand-ins for its objects and functions. When a service first uses one,
+ * A cell whose variables are a node's memory. Later cells get proxies for its objects and functions. When a service first uses one,
  * its node evaluates the cell for itself, and uses that copy until it crashes.
  *
  * All other code, such as the handler of a protocol, uses the cell's first evaluation. That one is read-only, because all
@@ -11,10 +11,10 @@ import { type TopLevel, topLevelOf, unboxNames } from "@lightcone/services/compi
 import type { Body } from "./compile.ts";
 import { freezeDeeply, isObject } from "./freeze.ts";
 import type { Prepared } from "./prepare.ts";
-import { valuesOf } from "./pristine.ts";
+import { getValues } from "./primordials.ts";
 import type { ServicesHelper } from "./services.ts";
-import { isStandIn, type Names, withStandIns } from "./stand-ins.ts";
-import { rewritten, type Transpiled } from "./transpile.ts";
+import { isProxy, type Names, wrapInProxies } from "./proxies.ts";
+import { replaceCode, type Transpiled } from "./transpile.ts";
 
 /** The name under which the code of such a cell gets its `Hooks`. */
 export const hooksName = "lightcone$memory";
@@ -51,8 +51,8 @@ export function openNodeMemory(
   cell: Prepared,
   { later, helper, intrinsics, freeze }: Surroundings,
 ): NodeMemory {
-  const { transpiled, variables, functions, objects, assignments } = withHooks(cell.transpiled);
-  const used = namesUsedBy(later, cell);
+  const { transpiled, variables, functions, objects, assignments } = getHookedCell(cell.transpiled);
+  const used = findUsedNames(later, cell);
   const boxed = used.filter((name) => helper !== undefined && assignments.some((one) => one.name === name));
   const changed = new Set<string>();
   const copies = new WeakMap<object, Copy>();
@@ -75,13 +75,16 @@ export function openNodeMemory(
   function evaluateFirst(run: () => ReturnType<Body>): ReturnType<Body> {
     try {
       const result = run();
-      freeze([...valuesOf(result[1]), ...readVariables!()]);
+      freeze([...getValues(result[1]), ...readVariables!()]);
       return result;
     } catch (error) {
       // A cell that begins with `setInterval` or `crypto.randomUUID()` can run only inside a node.
-      const hasStandIns = used.every((name) => [...functions, ...objects, ...boxed].includes(name));
-      if (!helper?.needsNode(error) || !hasStandIns) throw error;
-      const entries = used.map((name) => [name, unmade(functions.includes(name) ? () => {} : {}, error)]);
+      const hasProxies = used.every((name) => [...functions, ...objects, ...boxed].includes(name));
+      if (!helper?.needsNode(error) || !hasProxies) throw error;
+      const entries = used.map((name) => [
+        name,
+        createThrowingPlaceholder(functions.includes(name) ? () => {} : {}, error),
+      ]);
       return [undefined, Object.fromEntries(entries)];
     } finally {
       isEvaluating = false;
@@ -102,7 +105,7 @@ export function openNodeMemory(
     }
   }
 
-  /** `first` is the variable's first value, or the stand-in for it. */
+  /** `first` is the variable's first value, or the proxy for it. */
   function readVariable(name: string, first: unknown, run: () => ReturnType<Body>): unknown {
     const node = helper!.owner();
     if (node === null && changed.has(name))
@@ -118,22 +121,22 @@ export function openNodeMemory(
   return {
     cell: { ...cell, transpiled },
     hooks,
-    unbox: (other) => unboxIn(other, boxed),
+    unbox: (other) => unboxVariables(other, boxed),
     evaluate(run, inputs) {
       const first = evaluateFirst(run);
       if (helper === undefined) return first;
-      const foreign = objectsIn(inputs, intrinsics);
+      const foreign = collectObjects(inputs, intrinsics);
       const entries = Object.entries(first[1]).filter(([name]) => used.includes(name));
-      const standIns = withStandIns(Object.fromEntries(entries), {
+      const proxies = wrapInProxies(Object.fromEntries(entries), {
         helper,
         evaluate: () => getCopy(helper.owner()!, run).names,
         isCommon: (value) => foreign.has(value) || helper.hasIdentity(value),
       });
-      const names = { ...first[1], ...standIns };
+      const names = { ...first[1], ...proxies };
       for (const name of boxed)
         names[name] = {
           get value() {
-            return readVariable(name, standIns[name], run);
+            return readVariable(name, proxies[name], run);
           },
         };
       return [first[0], names];
@@ -141,20 +144,20 @@ export function openNodeMemory(
   };
 }
 
-function unboxIn(cell: Prepared, boxed: readonly string[]): Prepared {
+function unboxVariables(cell: Prepared, boxed: readonly string[]): Prepared {
   const { transpiled } = cell;
   const names = boxed.filter((name) => transpiled.cell.references.some((use) => use.name === name));
   if (names.length === 0) return cell;
   const { code, changes } = unboxNames(transpiled.code, names);
-  return { ...cell, transpiled: rewritten(transpiled, code, changes) };
+  return { ...cell, transpiled: replaceCode(transpiled, code, changes) };
 }
 
 /** The built-in objects, and all that these frozen values refer to. */
-function objectsIn(values: readonly unknown[], intrinsics: readonly object[]): ReadonlySet<object> {
+function collectObjects(values: readonly unknown[], intrinsics: readonly object[]): ReadonlySet<object> {
   const objects = new Set(intrinsics);
   freezeDeeply(values, intrinsics, (value) => {
     objects.add(value);
-    return !isStandIn(value);
+    return !isProxy(value);
   });
   return objects;
 }
@@ -165,7 +168,7 @@ type Hooked = TopLevel & { readonly transpiled: Transpiled };
 
 const remembered = new WeakMap<Transpiled, Hooked>();
 
-function withHooks(transpiled: Transpiled): Hooked {
+function getHookedCell(transpiled: Transpiled): Hooked {
   const known = remembered.get(transpiled) ?? addHooks(transpiled);
   remembered.set(transpiled, known);
   return known;
@@ -173,7 +176,7 @@ function withHooks(transpiled: Transpiled): Hooked {
 
 function addHooks(transpiled: Transpiled): Hooked {
   const { code } = transpiled;
-  const topLevel = topLevelIn(code);
+  const topLevel = readTopLevel(code);
   const { variables, assignments } = topLevel;
   const additions = [
     { offset: 0, text: `${hooksName}.declare(()=>[${variables.join()}]);` },
@@ -187,10 +190,10 @@ function addHooks(transpiled: Transpiled): Hooked {
   );
   const changes = additions.map(({ offset, text }) => [offset, offset, text.length] as const);
   const withAdditions = pieces.join("") + code.slice(additions.at(-1)!.offset);
-  return { ...topLevel, transpiled: rewritten(transpiled, withAdditions, changes) };
+  return { ...topLevel, transpiled: replaceCode(transpiled, withAdditions, changes) };
 }
 
-function topLevelIn(code: string): TopLevel {
+function readTopLevel(code: string): TopLevel {
   try {
     return topLevelOf(code);
   } catch {
@@ -199,7 +202,7 @@ function topLevelIn(code: string): TopLevel {
 }
 
 /** The names of the cell's values that later cells use. */
-function namesUsedBy(later: readonly Prepared[], cell: Prepared): string[] {
+function findUsedNames(later: readonly Prepared[], cell: Prepared): string[] {
   const references = new Set(
     later.flatMap(({ transpiled }) => transpiled.cell.references.map(({ name }) => name)),
   );
@@ -209,7 +212,7 @@ function namesUsedBy(later: readonly Prepared[], cell: Prepared): string[] {
 }
 
 /** Takes the place of a function or an object that could not be made, and throws the reason at each use. */
-function unmade(kind: object, error: unknown): object {
+function createThrowingPlaceholder(kind: object, error: unknown): object {
   const refuse = () => {
     throw error;
   };

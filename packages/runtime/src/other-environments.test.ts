@@ -17,7 +17,7 @@ describe("a cell", () => {
   test("the hint for an unknown module or name stays short if there are many", () => {
     const names = Array.from({ length: 50 }, (_, i) => `@course/package${i}${i > 2 ? "/part" : ""}`);
     const exported = Object.fromEntries(["simulate", ...names].map((name) => [name, 1]));
-    const library = { doors: () => ({ "@course/package0": exported }), names, present: () => null };
+    const library = { modules: () => ({ "@course/package0": exported }), names, present: () => null };
     const hintOf = (source: string) =>
       executeChain({ chain: [{ id: "a", source }], seed: 1, budget: 1 }, { library, realm: globalThis }).error
         ?.hint;
@@ -34,7 +34,7 @@ describe("a cell", () => {
     const present = (value: unknown) =>
       typeof value === "object" && "columns" in value! ? { type: "table", data: value } : null;
     const shownBy = (source: string) => {
-      const host = { library: { doors: () => ({}), present }, realm: globalThis };
+      const host = { library: { modules: () => ({}), present }, realm: globalThis };
       return executeChain({ chain: [{ id: "a", source }], seed: 1, budget: 1 }, host).outputs;
     };
     const table = (columns: readonly string[], ...rows: readonly unknown[]) => [

@@ -3,9 +3,9 @@ import type { Printer } from "./console.ts";
 import { inspect } from "./inspect/inspect.ts";
 import { cut } from "./inspect/text.ts";
 import type { Describer, Library, Meter, RunEvents } from "./library.ts";
-import { append } from "./pristine.ts";
-import { withoutStandIns } from "./stand-ins.ts";
-import { tableOf } from "./table.ts";
+import { append } from "./primordials.ts";
+import { unwrapProxiesDeeply } from "./proxies.ts";
+import { toTable } from "./table.ts";
 import type { FailedEvent, Output, Prints, RunRequest, Shown } from "./result.ts";
 
 /** The maximum output of a cell: console lines, characters, shown values and pictures. The rest is only counted. */
@@ -52,14 +52,14 @@ export function openOutputs(
   let characters = 0;
   // Other cells' functions have separate limits, so that an answer cannot crowd out the judgment of its test.
   const counts = { own: { shown: 0, pictures: 0 }, others: { shown: 0, pictures: 0 } };
-  const countOf = ({ from }: Source) => (from === undefined ? counts.own : counts.others);
+  const getCounts = ({ from }: Source) => (from === undefined ? counts.own : counts.others);
   let pictures = 0;
   let omitted = 0;
 
   const hasSceneAnswer = chain.some(({ isNodeMemory }) => isNodeMemory);
   const put = (given: Output) => {
     if (asking !== null && given.kind !== "shown") return;
-    const output = hasSceneAnswer ? (orNull(() => withoutStandIns(given) as Output) ?? given) : given;
+    const output = hasSceneAnswer ? (tryOrNull(() => unwrapProxiesDeeply(given) as Output) ?? given) : given;
     append(outputs, output);
     emit(output);
   };
@@ -72,11 +72,11 @@ export function openOutputs(
     const source: Source = from === null ? {} : { from };
     if (method === "show") return show(values[0], values[1], source);
     const level = method === "table" ? "log" : method;
-    const place = runEvents?.reportPrint(level, () => lineOf(values)) ?? null;
+    const place = runEvents?.reportPrint(level, () => formatLine(values)) ?? null;
     if (place === "captured") return;
-    if (method === "table" && place === null) return show(tableOf(values[0]) ?? values[0], undefined, source);
+    if (method === "table" && place === null) return show(toTable(values[0]) ?? values[0], undefined, source);
     if (!hasRoom(lines >= caps.lines || characters >= caps.characters)) return;
-    const { kept, left } = cut(lineOf(values), caps.characters - characters);
+    const { kept, left } = cut(formatLine(values), caps.characters - characters);
     lines += 1;
     characters += kept.length;
     const text = left === 0 ? kept : `${kept}…`;
@@ -86,12 +86,12 @@ export function openOutputs(
     put({ ...line, at: { ...at, run: printedRuns.add(trace, at.event) } });
   };
   const picture = (value: unknown, caption: string | null, known: Shown, source: Source) => {
-    if (countOf(source).pictures++ >= caps.pictures && !source.isOfError) return void (omitted += 1);
+    if (getCounts(source).pictures++ >= caps.pictures && !source.isOfError) return void (omitted += 1);
     const place = pictures++;
     if (asking === null) {
-      const prints = orNull(() => printedRuns.fieldsOf(value));
+      const prints = tryOrNull(() => printedRuns.getFields(value));
       const errors = listsHandlerErrors
-        ? orNull(() => runEvents?.handlerErrorsOf?.(value, describer!))
+        ? tryOrNull(() => runEvents?.findHandlerErrors?.(value, describer!))
         : null;
       const listed = errors?.length ? { handlerErrors: errors } : {};
       return put({ kind: "shown", caption, shown: known, ...prints, ...listed, ...source });
@@ -100,7 +100,7 @@ export function openOutputs(
     if (answer !== null) put({ kind: "shown", caption, shown: answer });
   };
   const describe = (value: unknown, caption: string | null, source: Source = {}) => {
-    const known = orNull(() => library.present(value, describer, meter));
+    const known = tryOrNull(() => library.present(value, describer, meter));
     if (known !== null) picture(value, caption, known, source);
     else if (!source.isOfError)
       put({
@@ -111,9 +111,9 @@ export function openOutputs(
       });
   };
   const show = (value: unknown, caption: unknown, source: Source) => {
-    if (!hasRoom(countOf(source).shown >= caps.shown)) return;
-    countOf(source).shown += 1;
-    describe(value, caption === undefined ? null : cut(printedText(caption), 1000).kept, source);
+    if (!hasRoom(getCounts(source).shown >= caps.shown)) return;
+    getCounts(source).shown += 1;
+    describe(value, caption === undefined ? null : cut(formatPrintedValue(caption), 1000).kept, source);
   };
   return {
     print,
@@ -121,7 +121,7 @@ export function openOutputs(
     begin: (given) => void (describer = given),
     pause: () => void (describer = undefined),
     explain(error) {
-      const exception = orNull(() => describer && runEvents?.exceptionOf(error, describer));
+      const exception = tryOrNull(() => describer && runEvents?.explainException(error, describer));
       if (!exception) return null;
       // Without its scene's options, the run of an answer would show the internals of code that the reader has never seen.
       const fitting = exception.pictures.filter(({ isUndrawn }) => !(isUndrawn && hasSceneAnswer));
@@ -142,18 +142,18 @@ export function openOutputs(
   };
 }
 
-const printedText = (value: unknown): string => (typeof value === "string" ? value : inspect(value));
+const formatPrintedValue = (value: unknown): string => (typeof value === "string" ? value : inspect(value));
 
 /** The values of one console call, separated by spaces. Strings are written unchanged. */
-function lineOf(values: readonly unknown[]): string {
+function formatLine(values: readonly unknown[]): string {
   let line = "";
   for (let at = 0; at < values.length && line.length <= caps.characters; at += 1)
-    line += (at === 0 ? "" : " ") + printedText(values[at]);
+    line += (at === 0 ? "" : " ") + formatPrintedValue(values[at]);
   return line;
 }
 
 /** If the library throws while it looks at a value, the value counts as unknown. */
-function orNull<Value>(look: () => Value): Value | null {
+function tryOrNull<Value>(look: () => Value): Value | null {
   try {
     return look();
   } catch {
@@ -174,8 +174,8 @@ function openPrintedRuns(runEvents: RunEvents | undefined) {
       return run;
     },
     /** The fields that the picture of a value gets. */
-    fieldsOf(value: unknown): { run?: number; prints?: Prints } {
-      const printed = runEvents?.printsOf(value);
+    getFields(value: unknown): { run?: number; prints?: Prints } {
+      const printed = runEvents?.findPrints(value);
       if (!printed) return {};
       const known = runs.get(printed.trace);
       if (known === undefined) return { prints: printed.repeat() };

@@ -1,10 +1,16 @@
-import { exerciseOfTest, forbiddenImport, notebook, servicesModule, type Import } from "@lightcone/notebook";
+import {
+  parseTestId,
+  findForbiddenImport,
+  createNotebook,
+  servicesModule,
+  type Import,
+} from "@lightcone/notebook";
 import { mayImport } from "@lightcone/notebook/module-names";
 import { compileCell, type CompiledChain } from "./compiled-chain.ts";
 import type { Library } from "./library.ts";
 import { link } from "./link.ts";
 import type { CellError, CellSource } from "./result.ts";
-import { type Bindings, bindingsFor } from "./services.ts";
+import { type Bindings, createServiceBindings } from "./services.ts";
 import { transpile, type Transpiled } from "./transpile.ts";
 
 /** A parsed cell, with the values that it imports. */
@@ -21,7 +27,7 @@ export type Prepared = {
 /** Parses all cells of a chain before any of them runs. Returns the first error, if there is one. */
 export function prepare(
   chain: readonly CellSource[],
-  entryPoints: ReturnType<Library["doors"]>,
+  entryPoints: ReturnType<Library["modules"]>,
   library: Library,
   compiled: CompiledChain | null = null,
 ):
@@ -31,7 +37,7 @@ export function prepare(
   const forCells = Object.fromEntries(
     Object.entries(entryPoints).filter(([name]) => !namesForTests.includes(name)),
   );
-  const problem = notebook(chain).problems[0];
+  const problem = createNotebook(chain).problems[0];
   if (problem !== undefined) {
     const { kind, ...rest } = problem;
     return { error: { kind: kind === "syntax" ? "syntax" : "name", ...rest } };
@@ -42,19 +48,14 @@ export function prepare(
     if (!result.ok) return { error: result.error };
     const { imports, references } = result.transpiled.cell;
     const forbidden =
-      (source.imports && forbiddenImport(source.source, imports, source.imports)) ??
-      forbiddenUse(references, source.forbids);
+      (source.imports && findForbiddenImport(source.source, imports, source.imports)) ??
+      findForbiddenUse(references, source.forbids);
     if (forbidden) return { error: { kind: "name", cell: source.id, ...forbidden } };
     const ownImports = imports.filter(
       ({ module }) => Object.hasOwn(scripts, module) && !source.hiddenModules?.includes(module),
     );
     const others = imports.filter((statement) => !ownImports.includes(statement));
-    const linked = link(
-      source.id,
-      others,
-      exerciseOfTest(source.id) === null ? forCells : entryPoints,
-      names,
-    );
+    const linked = link(source.id, others, parseTestId(source.id) === null ? forCells : entryPoints, names);
     if (!linked.ok) return { error: linked.error };
     const shares = (name: string) => source.privateNames?.includes(name) !== true;
     cells.push({
@@ -65,7 +66,7 @@ export function prepare(
       isNodeMemory: source.isNodeMemory === true,
     });
   }
-  const bindings = bindingsFor(
+  const bindings = createServiceBindings(
     cells.map(({ transpiled }) => transpiled),
     { entryPoints, scripts },
   );
@@ -90,7 +91,7 @@ export function precompile(cell: CellSource, chain: readonly CellSource[]): void
   }
 }
 
-function forbiddenUse(references: Transpiled["cell"]["references"], forbids: readonly string[] = []) {
+function findForbiddenUse(references: Transpiled["cell"]["references"], forbids: readonly string[] = []) {
   const use = references.find(({ name }) => forbids.includes(name));
   if (use === undefined) return null;
   const { name, line, column } = use;

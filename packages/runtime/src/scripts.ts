@@ -1,11 +1,11 @@
 /** Runs the course's own modules. They run again for each chain, in the realm of its cells, so no run sees the state of another one. */
 import { freezeDeeply } from "./freeze.ts";
 import type { Exports, Script } from "./library.ts";
-import type { Prelude } from "./realm/prelude.ts";
+import type { PreparedRealm } from "./realm/prepare-realm.ts";
 import type { Realm } from "./realm/realm.ts";
-import { defineProperty, plainProperty } from "./pristine.ts";
+import { defineProperty, createDataDescriptor } from "./primordials.ts";
 import { absentGlobals } from "./realm/absent.ts";
-import { type Bindings, scriptForServices } from "./services.ts";
+import { type Bindings, compileScriptForServices } from "./services.ts";
 
 type Context = {
   readonly realm: Realm;
@@ -16,19 +16,20 @@ type Context = {
 
 /** Returns a function that gives the exports of a module, and throws what the module throws. Each script runs at most once. */
 export function openScripts(
-  prepared: Prelude,
+  prepared: PreparedRealm,
   { realm, entryPoints, scripts, bindings }: Context,
 ): (name: string) => Exports {
   const modules = new Map<string, { exports: Exports }>();
-  const exportsOf = (name: string, date: unknown): Exports => {
+  const loadExports = (name: string, date: unknown): Exports => {
     if (Object.hasOwn(entryPoints, name)) return entryPoints[name]!;
     if (!Object.hasOwn(scripts, name)) throw new Error(`There is no module "${name}" for cells.`);
     if (!modules.has(name)) {
       const module = { exports: {} };
       // As a method, it would get all scripts as `this`.
-      const script = bindings === null ? scripts[name]! : scriptForServices(scripts[name]!, bindings, realm);
+      const script =
+        bindings === null ? scripts[name]! : compileScriptForServices(scripts[name]!, bindings, realm);
       modules.set(name, module);
-      script(module, (other) => exportsOf(other, date), date);
+      script(module, (other) => loadExports(other, date), date);
       prepared.seed("module", 0);
     }
     return modules.get(name)!.exports;
@@ -36,7 +37,7 @@ export function openScripts(
   return (name) => {
     try {
       prepared.seed("module", 0); // the constants of a module are the same for all cells
-      const exports = { ...(exportsOf(name, allowProbes(realm))["default"] as Exports) };
+      const exports = { ...(loadExports(name, allowProbes(realm))["default"] as Exports) };
       freezeDeeply([exports], prepared.intrinsics, (value) => isData(value, realm));
       return exports;
     } finally {
@@ -64,6 +65,6 @@ function allowProbes(realm: Realm): unknown {
   }
   const date = Object.assign(refuse, { now: () => 0, parse: refuse, UTC: refuse });
   for (const name of absentGlobals.keys())
-    defineProperty(realm, name, plainProperty(name === "Date" ? date : undefined));
+    defineProperty(realm, name, createDataDescriptor(name === "Date" ? date : undefined));
   return date;
 }

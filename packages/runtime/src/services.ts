@@ -4,7 +4,7 @@ import { servicesModule } from "@lightcone/notebook";
 import { compile, helperName } from "@lightcone/services/compile";
 import type { Exports, Script } from "./library.ts";
 import type { Realm } from "./realm/realm.ts";
-import { rewritten, type Transpiled } from "./transpile.ts";
+import { replaceCode, type Transpiled } from "./transpile.ts";
 
 export type Bindings = ReadonlyMap<string, unknown>;
 
@@ -13,16 +13,16 @@ type Modules = {
   readonly scripts: Readonly<Record<string, Script>>;
 };
 
-export const modulesImportedBy = (cells: readonly Transpiled[]): Set<string> =>
+export const findImportedModules = (cells: readonly Transpiled[]): Set<string> =>
   new Set(cells.flatMap(({ cell }) => cell.imports.map(({ module }) => module)));
 
 /** The names for the code of these cells; null unless one of them imports the services, directly or through a course's module. */
-export function bindingsFor(
+export function createServiceBindings(
   cells: readonly Transpiled[],
   { entryPoints, scripts }: Modules,
 ): Bindings | null {
   if (!Object.hasOwn(entryPoints, servicesModule)) return null;
-  const imported = modulesImportedBy(cells);
+  const imported = findImportedModules(cells);
   for (const name of imported)
     if (Object.hasOwn(scripts, name))
       for (const [, needed] of String(scripts[name]).matchAll(/\brequire\("([^"]+)"\)/g))
@@ -38,34 +38,34 @@ export type ServicesHelper = {
   /** The running node, as an object that is new after each restart; null outside of services. */
   owner(): object | null;
   needsNode(error: unknown): boolean;
-  /** Lets services change a stand-in. `source` gives the running node's object. */
-  addStandIn(standIn: object, source: () => object): void;
+  /** Lets services change a proxy. `source` gives the running node's object. */
+  addProxy(proxy: object, source: () => object): void;
   /** Whether the library recognizes this object by its identity, as it does a protocol. */
   hasIdentity(value: object): boolean;
 };
 
-export const helperIn = (bindings: Bindings | null) =>
+export const getServicesHelper = (bindings: Bindings | null) =>
   bindings?.get(helperName) as ServicesHelper | undefined;
 
 const remembered = new WeakMap<Transpiled, Transpiled>();
 
 /** The same cell, with code that needs the bindings. */
-export function forServices(transpiled: Transpiled): Transpiled {
-  const known = remembered.get(transpiled) ?? compiledCell(transpiled);
+export function compileForServices(transpiled: Transpiled): Transpiled {
+  const known = remembered.get(transpiled) ?? compileUncached(transpiled);
   remembered.set(transpiled, known);
   return known;
 }
 
-function compiledCell(transpiled: Transpiled): Transpiled {
+function compileUncached(transpiled: Transpiled): Transpiled {
   const siteOf = (line: number) => `line ${line} of ${transpiled.id}`;
   const { code, changes } = compile(transpiled.code, { siteOf, isShared: true });
-  return rewritten(transpiled, code, changes);
+  return replaceCode(transpiled, code, changes);
 }
 
 const rememberedScripts = new WeakMap<Script, string>();
 
 /** A course's module, compiled like a cell. It is bundled, so it has no lines of its own. */
-export function scriptForServices(script: Script, bindings: Bindings, realm: Realm): Script {
+export function compileScriptForServices(script: Script, bindings: Bindings, realm: Realm): Script {
   const code =
     rememberedScripts.get(script) ??
     compile(`return (${String(script)})`, { siteOf: () => null, isShared: true }).code;
@@ -75,7 +75,7 @@ export function scriptForServices(script: Script, bindings: Bindings, realm: Rea
 }
 
 /** The cell and the line that a mistake of a service names. Its stack may have no frame of a cell. */
-export function siteOf(error: unknown): { readonly cell: string; readonly line: number } | null {
+export function getErrorSite(error: unknown): { readonly cell: string; readonly line: number } | null {
   const site: unknown = Object.getOwnPropertyDescriptor(Object(error), "site")?.value;
   return typeof site === "string" ? readSite(site) : null;
 }

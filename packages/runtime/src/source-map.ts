@@ -1,7 +1,7 @@
 /** Leads from compiled code back to its source. Every step of the compiler keeps the lines, so only columns differ. */
 import type { Position } from "@lightcone/notebook";
 import { type Change, originalOffset } from "@lightcone/services/compile";
-import { readColumns, sourceColumn, type Columns } from "./columns.ts";
+import { readColumns, toSourceColumn, type Columns } from "./columns.ts";
 
 /** The steps from a source to its code, in their order. They are plain data, so that another realm can use the code. */
 export type SourceMap = {
@@ -15,22 +15,22 @@ export type SourceMap = {
   readonly rewrites: readonly (readonly Change[])[];
 };
 
-export function lineStartsOf(code: string): number[] {
+export function findLineStarts(code: string): number[] {
   const starts = [0];
   for (let end = code.indexOf("\n"); end !== -1; end = code.indexOf("\n", end + 1)) starts.push(end + 1);
   return starts;
 }
 
 /** Returns a function that converts a position in the code to the position in the source. Both count from 1. */
-export function placesIn(code: string, { inserted, mappings, lineStarts, rewrites }: SourceMap) {
+export function createPositionMapper(code: string, { inserted, mappings, lineStarts, rewrites }: SourceMap) {
   let columns: Columns | null = null;
   return (line: number, columnInCode: number): Position => {
     columns ??= readColumns(mappings);
     const offset = rewrites.reduceRight(
       originalOffset,
-      (lineStartsOf(code)[line - 1] ?? 0) + columnInCode - 1,
+      (findLineStarts(code)[line - 1] ?? 0) + columnInCode - 1,
     );
-    const column = sourceColumn(columns, line - 1, Math.max(0, offset - (lineStarts[line - 1] ?? 0))) + 1;
+    const column = toSourceColumn(columns, line - 1, Math.max(0, offset - (lineStarts[line - 1] ?? 0))) + 1;
     if (line !== inserted?.line || column < inserted.column) return { line, column };
     return { line, column: Math.max(inserted.column, column - inserted.length) };
   };

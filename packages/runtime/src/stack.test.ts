@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { frameOf, innermost } from "./stack.ts";
+import { findErrorFrame, findInnermostFrame } from "./stack.ts";
 
 const stacks = {
   V8: `TypeError: Cannot read properties of null (reading 'x')
@@ -33,31 +33,33 @@ run@https://course.example/sandbox/worker.js:99:1`,
 describe("the innermost position in a cell", () => {
   test.each(Object.entries(stacks))("%s", (format, stack) => {
     const column = format === "Firefox, in evaluated text" ? null : 15;
-    expect(innermost(stack)).toEqual({ cell: 2, line: 7, column });
+    expect(findInnermostFrame(stack)).toEqual({ cell: 2, line: 7, column });
   });
 
   test("text in the message that looks like a position is ignored", () => {
-    expect(innermost("Error: at lightcone-cell-9:9:9\n    at step (lightcone-cell-2:7:15)")).toMatchObject({
+    expect(
+      findInnermostFrame("Error: at lightcone-cell-9:9:9\n    at step (lightcone-cell-2:7:15)"),
+    ).toMatchObject({
       cell: 2,
     });
-    expect(innermost("Error: lightcone-cell-9:9:9")).toBeNull();
+    expect(findInnermostFrame("Error: lightcone-cell-9:9:9")).toBeNull();
   });
 
   test("in WebKit, whose stacks do not name the code, is the error's own line in the running cell", () => {
     const stack = "step\nanonymous\nrun@https://course.example/sandbox/worker.js:99:1";
-    expect(frameOf({ stack, line: 7, column: 15, sourceURL: "" }, 4)).toEqual({
+    expect(findErrorFrame({ stack, line: 7, column: 15, sourceURL: "" }, 4)).toEqual({
       cell: 4,
       line: 7,
       column: 15,
     });
-    expect(frameOf({ stack, line: 7, column: 15 }, 4)).toEqual({ cell: 4, line: 7, column: 15 });
+    expect(findErrorFrame({ stack, line: 7, column: 15 }, 4)).toEqual({ cell: 4, line: 7, column: 15 });
     const inLibrary = { stack, line: 12, column: 34, sourceURL: "https://course.example/sandbox/worker.js" };
-    expect(frameOf(inLibrary, 4)).toBeNull();
+    expect(findErrorFrame(inLibrary, 4)).toBeNull();
   });
 
   test("does not exist for values that are not errors", () => {
     for (const thrown of [undefined, null, 1, "text", {}, { stack: 1 }, { stack: "none" }])
-      expect(frameOf(thrown, 0)).toBeNull();
+      expect(findErrorFrame(thrown, 0)).toBeNull();
   });
 });
 
@@ -66,7 +68,7 @@ test("an overflow is at the recursive call, even if the engine noticed it at the
   const call = "deeper (lightcone-cell-0:4:10)";
   const top = "lightcone-cell-0:6:1";
   const lineOf = (...frames: string[]) =>
-    frameOf({ stack: ["RangeError", ...frames].join("\n    at ") }, 0, true)?.line;
+    findErrorFrame({ stack: ["RangeError", ...frames].join("\n    at ") }, 0, true)?.line;
   expect(lineOf(head, call, call, call)).toBe(4);
   expect(lineOf(call, call, call)).toBe(4);
   expect(lineOf(head, top)).toBe(3); // no recursion, such as too many arguments

@@ -1,6 +1,6 @@
 import { isObject } from "@lightcone/base";
 import { inspect } from "./inspect/inspect.ts";
-import { append, dataProperty, isArray, ownKeys } from "./pristine.ts";
+import { append, getDataProperty, isArray, ownKeys } from "./primordials.ts";
 
 /** A table in the form that a library can draw. */
 type Table = {
@@ -18,15 +18,15 @@ const single = "value";
  * The table that `console.table` shows for a list or a record of records: a row for each entry, and a column for each
  * key. Null for any other value.
  */
-export function tableOf(value: unknown): Table | null {
+export function toTable(value: unknown): Table | null {
   if (!isObject(value)) return null;
-  const names = keysOf(value);
+  const names = listKeys(value);
   if (names.length === 0 || names.length > most.rows) return null;
   const columns: string[] = [""];
   const known: Record<string, true> = { __proto__: null } as never;
   for (let i = 0; i < names.length; i += 1) {
-    const entry = dataProperty(value, names[i]!);
-    const keys = isObject(entry) ? keysOf(entry) : [single];
+    const entry = getDataProperty(value, names[i]!);
+    const keys = isObject(entry) ? listKeys(entry) : [single];
     for (let j = 0; j < keys.length; j += 1) {
       if (known[keys[j]!]) continue;
       known[keys[j]!] = true;
@@ -36,17 +36,17 @@ export function tableOf(value: unknown): Table | null {
   if (columns.length > most.columns) return null;
   const rows: (string | number)[][] = [];
   for (let i = 0; i < names.length; i += 1) {
-    const entry = dataProperty(value, names[i]!);
+    const entry = getDataProperty(value, names[i]!);
     const row: (string | number)[] = [];
     append(row, names[i]!);
-    for (let j = 1; j < columns.length; j += 1) append(row, cellOf(entry, columns[j]!));
+    for (let j = 1; j < columns.length; j += 1) append(row, formatCell(entry, columns[j]!));
     append(rows, row);
   }
   return { columns, rows };
 }
 
 /** The names of a value's own properties, without symbols and the length of a list. */
-function keysOf(value: object): string[] {
+function listKeys(value: object): string[] {
   const keys: string[] = [];
   const all = ownKeys(value);
   for (let i = 0; i < all.length; i += 1) {
@@ -56,8 +56,8 @@ function keysOf(value: object): string[] {
   return keys;
 }
 
-function cellOf(entry: unknown, column: string): string | number {
-  const value = isObject(entry) ? dataProperty(entry, column) : column === single ? entry : undefined;
+function formatCell(entry: unknown, column: string): string | number {
+  const value = isObject(entry) ? getDataProperty(entry, column) : column === single ? entry : undefined;
   if (value === undefined) return "";
   return typeof value === "string" || typeof value === "number" ? value : inspect(value);
 }

@@ -2,7 +2,7 @@ import { parseCell, type Cell, type CellProblem, type Import, type Position } fr
 import type { Change } from "@lightcone/services/compile";
 import { transform } from "sucrase";
 import type { CellError, CellSource } from "./result.ts";
-import { lineStartsOf, placesIn, type SourceMap } from "./source-map.ts";
+import { findLineStarts, createPositionMapper, type SourceMap } from "./source-map.ts";
 
 /** A cell as the body of a JavaScript function, with the same lines as its source. */
 export type Transpiled = CellSource & {
@@ -40,9 +40,9 @@ export function transpile(cell: CellSource): TranspileResult {
 
 function transpileUncached({ id, source }: CellSource): TranspileResult {
   const parsed = parseCell(source);
-  if (!parsed.ok) return { ok: false, error: syntaxError(id, parsed.problem) };
+  if (!parsed.ok) return { ok: false, error: toSyntaxError(id, parsed.problem) };
   const { cell } = parsed;
-  const { text, inserted } = insertReturn(withoutImports(source, cell.imports), cell);
+  const { text, inserted } = insertReturn(maskImports(source, cell.imports), cell);
   try {
     const { code, sourceMap } = transform(text, {
       transforms: ["typescript"],
@@ -54,25 +54,32 @@ function transpileUncached({ id, source }: CellSource): TranspileResult {
     const map = {
       inserted,
       mappings: sourceMap?.mappings ?? "",
-      lineStarts: lineStartsOf(code),
+      lineStarts: findLineStarts(code),
       rewrites: [],
     };
-    return { ok: true, transpiled: { id, source, code, cell, map, placeOf: placesIn(code, map) } };
+    return {
+      ok: true,
+      transpiled: { id, source, code, cell, map, placeOf: createPositionMapper(code, map) },
+    };
   } catch (error) {
-    return { ok: false, error: syntaxError(id, problemOf(error)) };
+    return { ok: false, error: toSyntaxError(id, describeSucraseError(error)) };
   }
 }
 
 /** The same cell with other code, which these changes have made of its own. */
-export function rewritten(transpiled: Transpiled, code: string, changes: readonly Change[]): Transpiled {
+export function replaceCode(transpiled: Transpiled, code: string, changes: readonly Change[]): Transpiled {
   const map = { ...transpiled.map, rewrites: [...transpiled.map.rewrites, changes] };
-  return { ...transpiled, code, map, placeOf: placesIn(code, map) };
+  return { ...transpiled, code, map, placeOf: createPositionMapper(code, map) };
 }
 
-const syntaxError = (cell: string, problem: CellProblem): CellError => ({ kind: "syntax", cell, ...problem });
+const toSyntaxError = (cell: string, problem: CellProblem): CellError => ({
+  kind: "syntax",
+  cell,
+  ...problem,
+});
 
 /** Replaces imports with spaces, so that lines and columns stay the same. */
-function withoutImports(source: string, imports: readonly Import[]): string {
+function maskImports(source: string, imports: readonly Import[]): string {
   let text = source;
   for (const { start, end } of imports)
     text = text.slice(0, start) + text.slice(start, end).replace(/[^\n\r]/g, " ") + text.slice(end);
@@ -96,7 +103,7 @@ function insertReturn(source: string, { lastExpression, declares }: Cell) {
 }
 
 /** Sucrase parses almost all TypeScript. If it fails, its message contains the position. */
-function problemOf(error: unknown): CellProblem {
+function describeSucraseError(error: unknown): CellProblem {
   const message = error instanceof Error ? error.message : "";
   const [, line = "1", column = "1"] = /\((\d+):(\d+)\)$/.exec(message) ?? [];
   return {

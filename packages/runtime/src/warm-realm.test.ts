@@ -32,9 +32,9 @@ function counting() {
   let calls = 0;
   const library: typeof toyLibrary = {
     ...toyLibrary,
-    doors: (meter, divide) => ({
+    modules: (meter, divide) => ({
       toy: {
-        ...toyLibrary.doors(meter, divide)["toy"],
+        ...toyLibrary.modules(meter, divide)["toy"],
         work(events: number) {
           calls += 1;
           meter.spend(events);

@@ -1,12 +1,12 @@
-import { functionIn, type Body } from "./compile.ts";
+import { compileFunction, type Body } from "./compile.ts";
 import type { Divide } from "./division/work.ts";
 import { freezeDeeply } from "./freeze.ts";
 import type { Library, Meter } from "./library.ts";
 import type { Prepared } from "./prepare.ts";
-import { prelude, type Prelude } from "./realm/prelude.ts";
+import { prepareRealm, type PreparedRealm } from "./realm/prepare-realm.ts";
 import type { Realm } from "./realm/realm.ts";
 
-type Modules = ReturnType<Library["doors"]>;
+type Modules = ReturnType<Library["modules"]>;
 
 /**
  * A warm realm: the state that a worker keeps between runs. It contains the prepared realm, the library's modules,
@@ -14,10 +14,10 @@ type Modules = ReturnType<Library["doors"]>;
  * as in a new worker.
  */
 export type WarmRealm = {
-  readonly prepared: Prelude;
+  readonly prepared: PreparedRealm;
   /** The library's modules. From now on, they use this meter and this `divide`. */
-  doors(meter: Meter, divide: Divide): Modules;
-  /** Like `functionIn`, but compiles the same code only once. */
+  modules(meter: Meter, divide: Divide): Modules;
+  /** Like `compileFunction`, but compiles the same code only once. */
   body(parameters: readonly string[], code: string, place: number): Body;
   /**
    * The values from the last run of a chain; null if its cells could change their values. A new chain gets those of the
@@ -56,10 +56,10 @@ const mostChains = 16;
 
 /** With `keepsValues: false`, every cell of every chain runs, and only the realm, the modules and the code are kept. */
 export function openWarmRealm(library: Library, realm: Realm, { keepsValues = true } = {}): WarmRealm {
-  const prepared = prelude(realm, 0);
+  const prepared = prepareRealm(realm, 0);
   let meter: Meter = { spend() {} };
   let divide: Divide = (work) => work.compute(0, work.count);
-  const entryPoints = library.doors(
+  const entryPoints = library.modules(
     {
       spend: (...progress) => meter.spend(...progress),
       left: () => meter.left?.() ?? Infinity,
@@ -75,7 +75,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
 
   return {
     prepared,
-    doors(nowMeter, nowDivide) {
+    modules(nowMeter, nowDivide) {
       meter = nowMeter;
       divide = nowDivide;
       return entryPoints;
@@ -84,7 +84,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
       const key = JSON.stringify([place, parameters, code]);
       const known = bodies.get(key);
       if (known !== undefined) return known;
-      const made = functionIn(realm, parameters, code, place);
+      const made = compileFunction(realm, parameters, code, place);
       if (bodies.size >= mostBodies) bodies.clear();
       bodies.set(key, made);
       return made;
@@ -92,22 +92,22 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
     memory(cells, seed, setting) {
       if (!keepsValues) return null;
       if (cells.some(({ ownImports }) => ownImports.length > 0)) return null; // these modules may have a state
-      if (!cells.every(({ transpiled }) => transpiled.cell.isStill)) return null;
+      if (!cells.every(({ transpiled }) => transpiled.cell.isPure)) return null;
       const chain = JSON.stringify([seed, cells.at(-1)!.transpiled.id]);
       const now = new Map<string, Known>();
       const run = setting === undefined ? null : { cells, setting: `${seed} ${setting}`, values: now };
-      const before = lastRuns.get(chain) ?? sharedStart(latest, run);
+      const before = lastRuns.get(chain) ?? findSharedStart(latest, run);
       latest = run;
       lastRuns.delete(chain);
       lastRuns.set(chain, now);
       if (lastRuns.size > mostChains) lastRuns.delete(lastRuns.keys().next().value!);
-      return memoryOf(cells, before, now);
+      return createMemory(cells, before, now);
     },
   };
 }
 
 /** The values of the cells with which both runs begin. Runs are deterministic, so they are equal up to there. */
-function sharedStart(earlier: LatestRun | null, run: LatestRun | null): Remembered {
+function findSharedStart(earlier: LatestRun | null, run: LatestRun | null): Remembered {
   const shared = new Map<string, Known>();
   if (earlier === null || earlier.setting !== run?.setting) return shared;
   for (const [place, { transpiled }] of run.cells.entries()) {
@@ -119,11 +119,11 @@ function sharedStart(earlier: LatestRun | null, run: LatestRun | null): Remember
   return shared;
 }
 
-function memoryOf(cells: readonly Prepared[], before: Remembered, now: Map<string, Known>): Memory {
+function createMemory(cells: readonly Prepared[], before: Remembered, now: Map<string, Known>): Memory {
   const definedBy = new Map<string, string>();
   for (const { transpiled, shares } of cells)
     for (const { name } of transpiled.cell.declares) if (shares(name)) definedBy.set(name, transpiled.id);
-  const needsOf = ({ transpiled }: Prepared) =>
+  const listDependencies = ({ transpiled }: Prepared) =>
     transpiled.cell.references.map(({ name }) => definedBy.get(name) ?? null);
   const unchanged = new Set<string>();
   return {
@@ -132,7 +132,7 @@ function memoryOf(cells: readonly Prepared[], before: Remembered, now: Map<strin
       const known = before.get(id);
       if (known?.source !== source) return null;
       // The same cells must define its names, and all of them must be unchanged.
-      const isOld = needsOf(prepared).every(
+      const isOld = listDependencies(prepared).every(
         (each, place) => each === known.needs[place] && (each === null || unchanged.has(each)),
       );
       if (!isOld) return null;
@@ -143,7 +143,7 @@ function memoryOf(cells: readonly Prepared[], before: Remembered, now: Map<strin
       void now.set(prepared.transpiled.id, {
         ...kept,
         source: prepared.transpiled.source,
-        needs: needsOf(prepared),
+        needs: listDependencies(prepared),
       }),
   };
 }

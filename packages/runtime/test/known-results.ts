@@ -8,7 +8,7 @@ import { reportOf } from "./toy-library.ts";
 function differencesFromKernel(name: "exp" | "log" | "pow"): string {
   const numbers = samples(20_000);
   const library = {
-    doors: () => ({ kernel: { ofKernel: kernel[name], numbers } }),
+    modules: () => ({ kernel: { ofKernel: kernel[name], numbers } }),
     present: () => null,
   };
   const source = `import { numbers, ofKernel } from "kernel";

@@ -15,7 +15,7 @@ class Picture {
 }
 
 export const toyLibrary: Library = {
-  doors: (meter, divide) => ({
+  modules: (meter, divide) => ({
     toy: {
       /** The sum of a function of 0, 1, ..., which must return integers. Each part takes 1 to 3 events. */
       total(count: number, of: (part: number) => number = (part) => part) {

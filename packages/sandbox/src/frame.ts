@@ -7,10 +7,10 @@ import {
   hello,
   read,
   toFrame,
-  type ToSpare,
+  type ToIdleWorker,
 } from "./messages.ts";
 import { openRehearsals } from "./rehearsals.ts";
-import { openResident } from "./resident.ts";
+import { openWarmWorker } from "./warm-worker.ts";
 import { type Run, startRun } from "./run.ts";
 
 /**
@@ -77,10 +77,10 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
   let entryPoints: readonly EntryPointCode[] = []; // those of the latest run, because the next one probably needs the same
   let latest: RunRequest["chain"] = [];
   let expected: RunRequest["chain"] = []; // the cells that the page has announced, or that last ran without an error
-  let spare: Worker | null = null;
+  let idleWorker: Worker | null = null;
   let run: Run | null = null;
   let sharesCode = false; // such runs follow one another at once and need no parser, so warming up would only delay them
-  const resident = openResident();
+  const warmWorker = openWarmWorker();
   const compiler = openCompiler(() => spawn(entryPoints));
 
   const send = (message: FromFrame) => {
@@ -88,22 +88,22 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
     page.postMessage(message);
   };
 
-  const announce = () => spare?.postMessage({ type: "expect", chain: expected } satisfies ToSpare);
+  const announce = () => idleWorker?.postMessage({ type: "expect", chain: expected } satisfies ToIdleWorker);
   const prepare = () => {
     try {
-      spare = spawn(entryPoints);
-      spare.onerror = () => {
-        spare?.terminate();
-        spare = null;
+      idleWorker = spawn(entryPoints);
+      idleWorker.onerror = () => {
+        idleWorker?.terminate();
+        idleWorker = null;
       };
       if (!sharesCode) announce();
     } catch {
-      spare = null; // the run that needs one will report the error
+      idleWorker = null; // the run that needs one will report the error
     }
   };
   const take = () => {
-    const worker = spare ?? start();
-    spare = null;
+    const worker = idleWorker ?? start();
+    idleWorker = null;
     return worker;
   };
   const start = () => {
@@ -120,14 +120,14 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
       send(message);
       if (message.type !== "done") return;
       run = null; // the worker now waits for the next run
-      if (spare === null) prepare(); // for a run that does not use the resident worker, or finds it unresponsive
+      if (idleWorker === null) prepare(); // for a run that does not use the warm worker, or finds it unresponsive
     };
-    return resident.run({ request, helpers, spawn: take, send: sendAndPrepare });
+    return warmWorker.run({ request, helpers, spawn: take, send: sendAndPrepare });
   };
 
   const rehearsals = openRehearsals(
-    (request, hear) => resident.run({ request, helpers: 1, spawn: take, send: hear }),
-    () => spare ?? prepare(),
+    (request, hear) => warmWorker.run({ request, helpers: 1, spawn: take, send: hear }),
+    () => idleWorker ?? prepare(),
   );
 
   /** Ends the workers that have other entry points. Null stands for the same as before. */
@@ -135,22 +135,22 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
     if (wanted === null || areSameEntryPoints(entryPoints, wanted)) return;
     entryPoints = wanted;
     rehearsals.cancel();
-    resident.leave();
-    spare?.terminate();
-    spare = null;
+    warmWorker.leave();
+    idleWorker?.terminate();
+    idleWorker = null;
   };
 
   page.onmessage = ({ data }) => {
     const message = read(toFrame, data);
     if (message?.type === "run") {
-      const { request, stays, keepsResident } = message;
+      const { request, stays, keepsWarmWorker } = message;
       rehearsals.cancel();
       run?.end();
       latest = request.chain;
       expected = [];
       sharesCode = request.sharesCode === true;
       adopt(message.entryPoints);
-      if (!stays && !keepsResident) resident.leave();
+      if (!stays && !keepsWarmWorker) warmWorker.leave();
       const begin = sharesCode ? compiler.run : startRun;
       run = stays ? stay(request) : begin({ request, helpers, spawn: take, send });
     } else if (message?.type === "prepare" && run === null) {
@@ -162,11 +162,11 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
         announce();
       }
       if (message.rehearsal !== null) rehearsals.add(message.rehearsal);
-      else if (spare === null) prepare();
+      else if (idleWorker === null) prepare();
     } else if (message?.type === "end") {
       run?.end();
       run = null;
-      spare?.terminate();
+      idleWorker?.terminate();
       prepare();
       send({ type: "ready" });
     } else if (message?.type === "ping") send({ type: "pong" });

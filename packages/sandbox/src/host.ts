@@ -117,7 +117,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
 
   const begin = (run: Run) => {
     const { request, entryPoints, stays } = run;
-    const { keepsResident } = run.options;
+    const { keepsWarmWorker } = run.options;
     run.isEndangered = lingering > 0;
     if (run.isEndangered || sentEntryPoints !== null) watch(replaceSeconds); // a used document may have died since its last run
     frame?.post({
@@ -125,7 +125,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
       request,
       entryPoints: unlessSent(entryPoints),
       stays,
-      ...(keepsResident && { keepsResident }),
+      ...(keepsWarmWorker && { keepsWarmWorker }),
     });
     setTimer(openSeconds, () => end(failures.unreachable(openSeconds)));
   };

@@ -48,7 +48,7 @@ export type ToFrame =
       readonly entryPoints: readonly EntryPointCode[] | null;
       readonly stays: boolean;
       /** The kept worker outlasts this run, although the run does not use it. */
-      readonly keepsResident?: boolean | undefined;
+      readonly keepsWarmWorker?: boolean | undefined;
     }
   | {
       readonly type: "prepare";
@@ -77,10 +77,10 @@ export type ToWorker =
   | { readonly type: "compile" };
 
 /** From the frame to a worker that has no task yet: it should warm up, for a run that probably has these cells. */
-export type ToSpare = { readonly type: "expect"; readonly chain: readonly CellSource[] };
+export type ToIdleWorker = { readonly type: "expect"; readonly chain: readonly CellSource[] };
 
-/** From the frame to a resident worker, on its port: another chain to run. */
-export type ToResident = { readonly request: RunRequest };
+/** From the frame to a warm worker, on its port: another chain to run. */
+export type ToWarmWorker = { readonly request: RunRequest };
 
 /** From the frame to a helper, on its port: the parts of the work to compute, or a round of its team. */
 export type ToHelper = { readonly from: number; readonly count: number } | Round;
@@ -90,7 +90,7 @@ export type Activity = { readonly status?: string | undefined; readonly plays?: 
 
 /**
  * From a worker, on its port. `done` ends its run and `pending` its attempt, both after its outputs. `part` is the
- * answer of a helper. `events` is the number of events that this worker has spent on its current task. A resident
+ * answer of a helper. `events` is the number of events that this worker has spent on its current task. A warm
  * worker answers `spoiled` instead of running, if an earlier run has changed its built-in objects for good.
  */
 export type FromWorker =
@@ -273,7 +273,7 @@ export const toFrame = z.discriminatedUnion("type", [
     request,
     entryPoints: z.nullable(z.array(entryPoint)),
     stays: z.boolean(),
-    keepsResident: z.optional(z.boolean()),
+    keepsWarmWorker: z.optional(z.boolean()),
   }),
   z.object({
     type: z.literal("prepare"),

@@ -3,7 +3,7 @@ import type { FromFrame } from "./messages.ts";
 import type { Run } from "./run.ts";
 
 /**
- * A rehearsal is a run that nobody waits for, and whose messages are discarded. Afterwards, the resident worker has compiled
+ * A rehearsal is a run that nobody waits for, and whose messages are discarded. Afterwards, the warm worker has compiled
  * the code of the chain and remembers the values of its cells.
  */
 export type Rehearsals = {

@@ -1,4 +1,4 @@
-import { absentError } from "@lightcone/runtime";
+import { createAbsentError } from "@lightcone/runtime";
 
 const noMessages = "a cell speaks to the page through its outputs: its last value, `console` and `show`.";
 
@@ -22,7 +22,7 @@ export function removeGlobals(realm: object): void {
       Reflect.deleteProperty(object, name);
     Object.defineProperty(realm, name, {
       get() {
-        throw absentError(ReferenceError, name, reason);
+        throw createAbsentError(ReferenceError, name, reason);
       },
     });
   }

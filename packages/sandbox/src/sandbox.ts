@@ -62,7 +62,7 @@ export type RunListener = {
 export type RunOptions = RunListener &
   Pick<SandboxOptions, "stallSeconds"> & {
     /** For a `run` that a `rerun` follows: it has new workers as always, but does not end the worker of `rerun`. */
-    readonly keepsResident?: boolean;
+    readonly keepsWarmWorker?: boolean;
   };
 
 export type SandboxOptions = {

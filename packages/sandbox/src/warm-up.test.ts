@@ -11,7 +11,7 @@ function begin(...samples: readonly string[]) {
     { always: samples, byWord: { many: ["5;", "6;"], rare: ["7;"] } },
     (request) =>
       executeChain(request, {
-        library: { names: [], doors: () => ({}), present: () => null },
+        library: { names: [], modules: () => ({}), present: () => null },
         realm: globalThis,
         emit: (output) => void (output.kind === "value" && values.push(output.text)),
       }),

@@ -12,7 +12,7 @@ import {
 import { limits } from "./limits.ts";
 import { addEntryPoints } from "./open-entry-points.ts";
 import { removeGlobals } from "./removed-globals.ts";
-import type { FromWorker, ToHelper, ToResident, ToSpare, ToWorker } from "./messages.ts";
+import type { FromWorker, ToHelper, ToWarmWorker, ToIdleWorker, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
 import { type Samples, type WarmUp, warmUp } from "./warm-up.ts";
 
@@ -63,7 +63,7 @@ export function startWorker(
   const prepared = { library, realm: globalThis, warmRealm: openWarmRealm(library, globalThis) };
 
   let warming: WarmUp | null = null;
-  const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker | ToSpare>) => {
+  const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker | ToIdleWorker>) => {
     if (task.type === "expect") {
       warming ??= warmUp({ always: samples, byWord: samplesByWord }, runSample, timers);
       return warming.expect(task.chain);
@@ -150,13 +150,13 @@ function attempt(
  * Runs a chain, and then every further one. Before each, it undoes changes that a promise of an earlier one made to the
  * realm. If that is impossible, it leaves the chain to a new worker.
  */
-function stay({ request }: ToResident, host: Host, post: Post, port: MessagePort): void {
+function stay({ request }: ToWarmWorker, host: Host, post: Post, port: MessagePort): void {
   // The original getter, from before any cell runs; see `help`.
   const dataOf = Object.getOwnPropertyDescriptor(MessageEvent.prototype, "data")!.get!;
   const { apply } = Reflect;
   const run = (request: RunRequest) => attempt({ request, answers: [], sentOutputs: 0 }, host, post);
   port.onmessage = (event) => {
-    if (host.warmRealm.prepared.restore()) run((apply(dataOf, event, []) as ToResident).request);
+    if (host.warmRealm.prepared.restore()) run((apply(dataOf, event, []) as ToWarmWorker).request);
     else post({ type: "spoiled" });
   };
   run(request);

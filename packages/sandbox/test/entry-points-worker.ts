@@ -5,7 +5,7 @@ const loaded = openEntryPoints({ "toy-core": { six: 6 } });
 
 startWorker({
   names: ["toy-core", "toy-entry-point", "toy-other"],
-  doors: () => ({ ...loaded }),
+  modules: () => ({ ...loaded }),
   present: (value) => (value === "picture" ? { type: "picture", data: null } : null),
   answer: () => ({ type: "answer", data: loaded["toy-other"].answer() }),
 });

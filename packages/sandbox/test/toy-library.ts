@@ -23,7 +23,7 @@ class Picture {
  * how many workers took part in such work.
  */
 export const toyLibrary: Library = {
-  doors: (meter, divide) => ({
+  modules: (meter, divide) => ({
     toy: {
       count(events: number) {
         for (let event = 0; event < events; event += 1) meter.spend(1);

@@ -1,4 +1,4 @@
-import { sumOfPoints, tasksOf, type Assignment, type Task } from "@lightcone/lessons";
+import { sumPoints, tasksOf, type Assignment, type Task } from "@lightcone/lessons";
 import type { ReadCourse } from "../content.ts";
 
 export const tasksIn = (assignment: Assignment, { opening, parts, labs, translation }: ReadCourse): Task[] =>
@@ -11,7 +11,7 @@ export const tasksIn = (assignment: Assignment, { opening, parts, labs, translat
 
 /** The points of a whole assignment. */
 export function worthOf({ exercises, labs, drills = {} }: Assignment): number {
-  return sumOfPoints([
+  return sumPoints([
     ...Object.values(exercises),
     ...Object.values(labs),
     ...Object.values(drills).map((terms) => terms.points),

@@ -1,7 +1,7 @@
 import type { AssignmentData, Part } from "@lightcone/components/assignment";
 import {
   exerciseTest,
-  inputId,
+  toInputId,
   outlineTests,
   publishedCode,
   type Assignment,
@@ -26,7 +26,7 @@ export function assignmentData(assignment: Assignment, course: ReadCourse): Assi
   const assigned = (lesson: LessonIR) => ({
     ...publishedCode(lesson),
     formerLessons: formerLessons(course, lesson),
-    questions: [...lesson.questions.map(({ id }) => id), ...lesson.inputs.map(({ name }) => inputId(name))],
+    questions: [...lesson.questions.map(({ id }) => id), ...lesson.inputs.map(({ name }) => toInputId(name))],
   });
   const pageOf = (lesson: LessonIR) => address(lesson === course.opening ? "/" : lessonPath(lesson.slug));
   return {

@@ -1,5 +1,5 @@
 import type { CourseTasks } from "@lightcone/components/assignment";
-import { labSlug, type LessonIR } from "@lightcone/lessons";
+import { toLabSlug, type LessonIR } from "@lightcone/lessons";
 import type { ReadCourse } from "../content.ts";
 import { formerSlugs } from "../moved.tsx";
 import { tasksIn } from "./assigned.ts";
@@ -19,7 +19,7 @@ export function courseTasks(course: ReadCourse): CourseTasks {
     })),
   );
   const labs = course.labs.map(({ name, title, start }) => ({
-    slug: labSlug(name),
+    slug: toLabSlug(name),
     formerSlugs: [],
     id: "answer", // the permanent id of the only cell of a lab
     formerIds: [],

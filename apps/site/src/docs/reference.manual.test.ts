@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { library, names as allNames } from "@lightcone/cell-library";
-import { declareGlobals, notebook, parseCell } from "@lightcone/notebook";
+import { declareGlobals, createNotebook, parseCell } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { beforeAll, describe, expect, test } from "vitest";
 import { cellsOf, exampleLimits } from "./examples.ts";
@@ -126,9 +126,9 @@ describe("examples", () => {
   test.each(withExamples)(
     "of $slug run on their own, and show something",
     ({ cells }) => {
-      const page = notebook(cells);
+      const page = createNotebook(cells);
       expect(page.problems).toEqual([]);
-      expect(cells.filter(({ id }) => page.dependenciesOf(id).length > 0)).toEqual([]);
+      expect(cells.filter(({ id }) => page.getDependencies(id).length > 0)).toEqual([]);
       const failures = deep(cells.slice(0, 3), cells).flatMap((cell) => {
         const { error, outputs } = executeChain(
           { chain: [cell], ...exampleLimits },
@@ -166,7 +166,7 @@ describe("examples", () => {
       ),
     );
     // As in the editor, a cell that imports the services also gets `fetch` and its classes.
-    const ofServices = notebook([{ id: "services", source: 'import {} from "lightcone/services";' }]);
+    const ofServices = createNotebook([{ id: "services", source: 'import {} from "lightcone/services";' }]);
     const globals = declareGlobals(ofServices, null, String).replace('"lightcone/', '"@lightcone/');
     const globalsFile = join(site, "globals.ts").replaceAll("\\", "/");
     const checked = programOf(names, { ...files, [globalsFile]: globals }, program);

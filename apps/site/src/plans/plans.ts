@@ -1,7 +1,7 @@
 /** A plan is an order in which a reader can take the course: the syllabus or a path. */
 import { siteMessages, translator } from "@lightcone/base";
 import { createHash } from "node:crypto";
-import { labSlug, type Lab, type LessonIR, type Week } from "@lightcone/lessons";
+import { toLabSlug, type Lab, type LessonIR, type Week } from "@lightcone/lessons";
 import type { ReadCourse } from "../content.ts";
 import { assignmentPath, labPath, lessonPath, weekPath } from "../pages.ts";
 import { labTitle } from "../labs/lab-title.ts";
@@ -170,7 +170,7 @@ function labPages({ labs, translation }: Course, goals: Week["labs"], position: 
   return labNames(goals).flatMap((name) => {
     const lab = labs.find((each) => each.name === name);
     if (!lab) return []; // while another lab is broken, the preview does not check these names
-    return { ...labTarget(lab, translation), slug: labSlug(name), position };
+    return { ...labTarget(lab, translation), slug: toLabSlug(name), position };
   });
 }
 
@@ -183,6 +183,6 @@ function assignmentPages({ assignments = [], language }: Course, week: Week, pos
       language,
       position,
       deadline,
-      labs: labNames(Object.keys(labs)).map(labSlug),
+      labs: labNames(Object.keys(labs)).map(toLabSlug),
     }));
 }

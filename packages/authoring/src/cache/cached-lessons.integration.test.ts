@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import type { RunRequest } from "@lightcone/runtime";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { execute } from "../execute/execute.ts";
@@ -18,7 +18,9 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 test("types are checked again when a file that the compiler read changes, appears or disappears", async () => {
-  const cells = notebook([{ id: "a", source: 'import { one } from "./one.ts";\nconst two: number = one;' }]);
+  const cells = createNotebook([
+    { id: "a", source: 'import { one } from "./one.ts";\nconst two: number = one;' },
+  ]);
   // Each call makes a new compiler, as another call of the command would.
   const codes = () => createTypeCheck(cache)(cells, folder).map(({ code }) => code);
   const one = join(folder, "one.ts");
@@ -33,7 +35,7 @@ test("types are checked again when a file that the compiler read changes, appear
 });
 
 test("cells that were checked earlier need no compiler", () => {
-  const cells = notebook([{ id: "a", source: "const a: string = 1;" }]);
+  const cells = createNotebook([{ id: "a", source: "const a: string = 1;" }]);
   const found = createTypeCheck(cache)(cells, folder);
   const asked: unknown[] = [];
   const knowing = { ...cache, remember: (key: unknown) => void asked.push(key) };

@@ -1,8 +1,8 @@
 import { readChart } from "@lightcone/diagrams";
 import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
-import { inputId, type Notebook, parseCell, withoutComments } from "@lightcone/notebook";
-import { placeAt } from "@lightcone/notebook/patterns";
+import { toInputId, type Notebook, parseCell, maskComments } from "@lightcone/notebook";
+import { toPlace } from "@lightcone/notebook/patterns";
 import type { Execution } from "@lightcone/simulation";
 import { answerId } from "./answer-id.ts";
 import { placed } from "./finding.ts";
@@ -98,7 +98,7 @@ export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]
 export function inputProblems(lesson: LessonIR, found: readonly TypeProblem[]): Problem[] {
   return lesson.inputs.flatMap(({ name, position }) =>
     found
-      .filter(({ cell }) => cell === inputId(name))
+      .filter(({ cell }) => cell === toInputId(name))
       .map(({ code, message, details }) => {
         const hint = "Give the input another name.";
         return { file: lesson.file, ...position, message: `${code}: ${message}`, hint, details };
@@ -237,8 +237,8 @@ function ownFailure(lesson: LessonIR, cell: LessonCell, error: CellError): Probl
 /** A run checks its faults when it starts, which may be many lines away from them. */
 function placeOfUnknownNode({ source }: LessonCell, { message }: CellError): Place | null {
   const quoted = /names the node ("[^"]+"), which does not exist/.exec(message)?.[1];
-  const offset = quoted === undefined ? -1 : withoutComments(source).indexOf(quoted);
-  return offset === -1 ? null : placeAt(source, offset);
+  const offset = quoted === undefined ? -1 : maskComments(source).indexOf(quoted);
+  return offset === -1 ? null : toPlace(source, offset);
 }
 
 const declare = 'If the failure is intended, write `expect-throws="..."` on the fence.';

@@ -1,5 +1,5 @@
 import { type LessonIR, lessonRunBy, piecesOf } from "@lightcone/lessons";
-import { notebook, type Notebook } from "@lightcone/notebook";
+import { createNotebook, type Notebook } from "@lightcone/notebook";
 import type { RunRequest } from "@lightcone/runtime";
 
 /** The request that runs each cell after those that it needs. A scene runs the starter of the exercise that names it. */
@@ -7,7 +7,7 @@ export function cellRequests(lesson: LessonIR, cells: Notebook): RunRequest[] {
   return lesson.cells.map(({ id, seed, budget, sharesData }) => {
     const pieces = piecesOf(lessonRunBy(lesson, id));
     const isScene = lesson.exercises.some(({ scene }) => scene === id);
-    const chain = (isScene ? notebook(pieces) : cells).chainOf(id).map((each) => {
+    const chain = (isScene ? createNotebook(pieces) : cells).getChain(id).map((each) => {
       const { source, scene } = pieces.find((piece) => piece.id === each)!;
       return { id: each, source, ...(scene && { isNodeMemory: true as const }) };
     });

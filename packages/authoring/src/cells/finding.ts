@@ -1,7 +1,7 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
-import { codeOnly, withoutComments } from "@lightcone/notebook";
+import { maskCommentsAndLiterals, maskComments } from "@lightcone/notebook";
 import type { Setting } from "@lightcone/notebook/input-values";
-import { placeAt } from "@lightcone/notebook/patterns";
+import { toPlace } from "@lightcone/notebook/patterns";
 import { inCell } from "./in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
@@ -15,12 +15,11 @@ export function placed(lesson: LessonIR, cells: readonly LessonCell[], { at, ...
   const [option, name] = at;
   const key = new RegExp(`(?<=[{,.]\\s*|^\\s*)${option}\\s*[:(,}]`, "m");
   const quoted = name === undefined ? "" : JSON.stringify(name);
-  const withKey = cells.filter(({ source }) => key.test(codeOnly(source)));
-  const cell =
-    withKey.find(({ source }) => withoutComments(source).includes(quoted)) ?? withKey[0] ?? cells[0]!;
-  const start = Math.max(0, codeOnly(cell.source).search(key));
-  const offset = Math.max(start, withoutComments(cell.source).indexOf(quoted, start));
-  return inCell(lesson, cell, placeAt(cell.source, offset), words);
+  const withKey = cells.filter(({ source }) => key.test(maskCommentsAndLiterals(source)));
+  const cell = withKey.find(({ source }) => maskComments(source).includes(quoted)) ?? withKey[0] ?? cells[0]!;
+  const start = Math.max(0, maskCommentsAndLiterals(cell.source).search(key));
+  const offset = Math.max(start, maskComments(cell.source).indexOf(quoted, start));
+  return inCell(lesson, cell, toPlace(cell.source, offset), words);
 }
 
 /** A play as an author would write it in `solution`. */

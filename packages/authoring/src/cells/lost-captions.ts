@@ -1,5 +1,5 @@
-import { codeOnly, withoutComments } from "@lightcone/notebook";
-import { placeAt } from "@lightcone/notebook/patterns";
+import { maskCommentsAndLiterals, maskComments } from "@lightcone/notebook";
+import { toPlace } from "@lightcone/notebook/patterns";
 import type { CellResult } from "@lightcone/runtime";
 import { readExecution } from "@lightcone/simulation";
 
@@ -19,8 +19,8 @@ export function lostCaptions(source: string, outputs: CellResult["outputs"]) {
     return own.map((caption, place) => ({ ...caption, number: place + 1 }));
   });
   if (captions.length === 0) return [];
-  const code = codeOnly(source);
-  const withStrings = withoutComments(source);
+  const code = maskCommentsAndLiterals(source);
+  const withStrings = maskComments(source);
   // If the cell spells out each caption once, their order identifies even those with a computed text.
   const first = code.search(/\bguided\s*[(<]/);
   const all = [...code.matchAll(/\btext\s*[:(]/g)].map(({ index }) => index);
@@ -31,7 +31,7 @@ export function lostCaptions(source: string, outputs: CellResult["outputs"]) {
     const isUnique = quoted >= 0 && quoted === withStrings.lastIndexOf(text);
     const offset = isUnique ? quoted : (keys?.[place] ?? Math.max(0, first));
     return {
-      place: placeAt(source, offset),
+      place: toPlace(source, offset),
       message: `caption ${number} finds no event${text === "" ? "" : `: ${JSON.stringify(text)}`}`,
       details: error === undefined ? [] : [`It threw ${error}`],
       hint: "Correct its `when`, or move it: a caption searches only after the event of the previous one.",

@@ -1,7 +1,7 @@
 /** The warnings that the runs of a lesson have about their code, such as a route that will never fit. */
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
-import { withoutComments } from "@lightcone/notebook";
-import { placeAt } from "@lightcone/notebook/patterns";
+import { maskComments } from "@lightcone/notebook";
+import { toPlace } from "@lightcone/notebook/patterns";
 import type { CellResult } from "@lightcone/runtime";
 import type { Execution } from "@lightcone/simulation";
 import { foldByCause, type Problem } from "../course/problem.ts";
@@ -27,9 +27,9 @@ export function warningProblem(
 ): Problem {
   const words = { severity: "warning", message, hint, cause: message } as const;
   for (const one of [cell, ...lesson.cells]) {
-    const code = withoutComments(one.source);
+    const code = maskComments(one.source);
     const offset = key === undefined ? offsetOfThrow(code, message) : code.indexOf(JSON.stringify(key));
-    if (offset !== -1) return inCell(lesson, one, placeAt(one.source, offset), words);
+    if (offset !== -1) return inCell(lesson, one, toPlace(one.source, offset), words);
   }
   return inCell(lesson, cell, { line: 1, column: 1 }, words);
 }

@@ -1,6 +1,6 @@
 import { dirname } from "node:path";
 import { isError, type LessonIR } from "@lightcone/lessons";
-import { notebook, type Notebook } from "@lightcone/notebook";
+import { createNotebook, type Notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { libraryFile } from "../course/course-files.ts";
 import { drillTypeProblems, firstVariants, surveyProblems } from "../drills/check-drills.ts";
@@ -88,7 +88,7 @@ export async function runLesson(
   const sources = piecesOf(lesson);
   if (sources.length === 0 && lesson.drills === undefined)
     return { ok: true, lesson, results: [], judged: [] }; // no need to load the compiler
-  const cells = notebook(sources);
+  const cells = createNotebook(sources);
   const blocked = trackBlockedCode(cells, context.brokenModules);
   const problems = atStage("code", lesson, staticProblems(context, lesson, cells, blocked));
   const isSoundFile = ({ file }: { readonly file: string }) =>

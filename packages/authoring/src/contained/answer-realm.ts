@@ -1,6 +1,6 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
-import { messageAbout } from "@lightcone/notebook/code-failure";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { formatFailure } from "@lightcone/notebook/code-failure";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import { type CellError, type CellResult, executeChain, type Host, type Library } from "@lightcone/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
 import "./newer-methods.ts";
@@ -50,10 +50,8 @@ function shielded<Value>(call: () => Value): Value | null {
 
 /** The message of an error, with its line if it is in the answer. */
 function errorText(error: CellError, test: string): string {
-  const message = messageAbout("The code", error);
-  return error.line !== null && error.cell === exerciseOfTest(test)
-    ? `Line ${error.line}: ${message}`
-    : message;
+  const message = formatFailure("The code", error);
+  return error.line !== null && error.cell === parseTestId(test) ? `Line ${error.line}: ${message}` : message;
 }
 
 function run(

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { loadWhole, openCourse } from "@lightcone/lessons/load";
-import { stageRequest } from "@lightcone/notebook/labs";
+import { createStageRequest } from "@lightcone/notebook/labs";
 import { expect, test } from "vitest";
 import { builtFile } from "../built/built.ts";
 import { findExercise } from "../exercises/find-exercise.ts";
@@ -160,7 +160,10 @@ test(
         lesson.exercises.map((one) => [one.id, judgeRequest(lesson, one, one.solution.text)]),
       ),
       ...labs.flatMap(({ name, tests, stages, solutions }) =>
-        stages.map(({ id, checks }) => [`${name}/${id}`, stageRequest(tests, checks, solutions[0].text)]),
+        stages.map(({ id, checks }) => [
+          `${name}/${id}`,
+          createStageRequest(tests, checks, solutions[0].text),
+        ]),
       ),
     ];
     const results = await outcomes(all.map(([, request]) => ({ ...request, seedOffset: 987_654_321 })));

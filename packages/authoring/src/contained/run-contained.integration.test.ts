@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { afterAll, expect, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
 import { openBundles } from "./bundle.ts";
@@ -156,7 +156,7 @@ test(
     judge({ it: () => run.worldAt(run.metrics.events - 1).nodes[0].state.got });`;
     const chain = [
       { id: "answer", source: answer },
-      { id: testId("answer"), source: check },
+      { id: toTestId("answer"), source: check },
     ];
     const options = { library: compileModule(path), stallSeconds: 120, division: { sideBySide: 1 } };
     const [result] = await runContained([{ chain, seed: 1, budget: 100 }], options);

@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import type { Drill } from "@lightcone/checkers/drill";
 import { type DrillAnswer, drillCell, drillRequest, readDrillResult } from "@lightcone/diagrams/drill";
 import type { LessonDrill, LessonIR } from "@lightcone/lessons";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import type { CellError, CellResult } from "@lightcone/runtime";
 import type { OpenContext } from "../cells/context.ts";
 import type { Problem } from "../course/problem.ts";
@@ -17,9 +17,9 @@ export function drillTypeProblems(
 ): Problem[] {
   if (drills.length === 0) return [];
   const cells = drills.map(drillCell);
-  const inSyntax = cells.flatMap((cell) => notebook([cell]).problems);
+  const inSyntax = cells.flatMap((cell) => createNotebook([cell]).problems);
   const parsed = cells.filter(({ id }) => !inSyntax.some(({ cell }) => cell === id));
-  const found = [...inSyntax, ...typeCheck(notebook([]), dirname(course.pathOf(file)), parsed)];
+  const found = [...inSyntax, ...typeCheck(createNotebook([]), dirname(course.pathOf(file)), parsed)];
   return found.map(({ cell, line, column, message, hint }) => ({
     file: drills.find(({ id }) => id === cell)!.file,
     line,

@@ -1,6 +1,6 @@
 /** A code shows whether a sheet and a key belong together. Printed sheets have it, so no upgrade may change it. */
 import { createHash, randomBytes } from "node:crypto";
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import type { Printed } from "./answer-space.ts";
 import { contentOf } from "./content.ts";
 
@@ -12,7 +12,7 @@ export const mayBeReleased = (seed: string): boolean => !/^v2-[\da-f]{32}$/.test
 
 export function codeOf(questions: readonly Printed[], seed: string): string {
   const html = questions.map(({ sheet }) => sheet).join();
-  return hashOf(mayBeReleased(seed) ? withReleasedFormulas(html) : contentOf(html)).slice(-5);
+  return hashText(mayBeReleased(seed) ? withReleasedFormulas(html) : contentOf(html)).slice(-5);
 }
 
 const renamedClasses =

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { escapeHtml, examMessages } from "@lightcone/base";
 import type { Course } from "@lightcone/lessons";
-import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/notebook/exercises";
 import { builtFile } from "../built/built.ts";
 import type { ExamCommand } from "../command/arguments.ts";
 import { blankHtml, type Printed } from "./answer-space.ts";
@@ -87,7 +87,7 @@ function pagesWith(
 }
 
 export const sizeOf = ({ questions }: ExamCommand, t: Wording = wordingOf(undefined)): string =>
-  `${t.html("questions", { count: questions.length })}, ${t.html("points", { count: sumOfPoints(questions.map(({ points }) => points)) })}`;
+  `${t.html("questions", { count: questions.length })}, ${t.html("points", { count: sumPoints(questions.map(({ points }) => points)) })}`;
 
 function page(title: string, footer: string, body: string, { language = "en", translation }: Course): string {
   const pageNumber = wordingOf(translation)

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { cellFailed } from "@lightcone/notebook/code-failure";
+import { describeCellFailure } from "@lightcone/notebook/code-failure";
 import {
   type CellError,
   type CellResult,
@@ -200,11 +200,11 @@ function failed(
 }
 
 const stalled = (seconds: number): Words => ({
-  ...cellFailed(`ran for ${seconds} s without a simulated event and was stopped.`),
+  ...describeCellFailure(`ran for ${seconds} s without a simulated event and was stopped.`),
   hint: "Look for a loop that does not end.",
 });
 
 const crashed = ({ message }: Error): Words => ({
-  ...cellFailed(`crashed its thread: ${message}.`),
+  ...describeCellFailure(`crashed its thread: ${message}.`),
   hint: "It may have run out of memory: store less data.",
 });

@@ -1,6 +1,6 @@
 /** The author's answers to an exercise, and the verdicts that they must get. */
 import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/lessons";
-import { feedbackOn } from "@lightcone/notebook/exercises";
+import { findFeedback } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { Problem } from "../course/problem.ts";
 import { complaintsOf, judgmentIn } from "./judgment.ts";
@@ -77,7 +77,7 @@ export function problemOf(
   if (wrong === null) return null; // in the first format, answers may share their first reason
   const { feedback, like } = answers.find((answer) => answer.name === name)!;
   const known = Object.entries(wrong).map(([of, reason]) => ({ of, reason }));
-  const shown = feedbackOn(judgment.signature, known)?.of ?? null;
+  const shown = findFeedback(judgment.signature, known)?.of ?? null;
   if (shown === (feedback === "" ? like : name)) return null;
   const message =
     shown === null

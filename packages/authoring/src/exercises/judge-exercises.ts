@@ -1,5 +1,5 @@
 import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import { reasonsIn, testId } from "@lightcone/notebook/exercises";
+import { listReasons, toTestId } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
@@ -36,7 +36,7 @@ const finalTestId = ({ id }: LessonExercise): string => `${id}/final-test`;
 export const asidesOf = ({ exercises }: LessonIR): readonly Aside[] =>
   exercises.flatMap((exercise) => [
     // The test of a scene is a copy of its cell.
-    ...(exercise.scene ? [] : [{ id: testId(exercise.id), source: exercise.test.text }]),
+    ...(exercise.scene ? [] : [{ id: toTestId(exercise.id), source: exercise.test.text }]),
     ...(exercise.finalTest ? [{ id: finalTestId(exercise), source: exercise.finalTest.text }] : []),
     ...variantsOf(exercise)
       .filter(({ role }) => role !== "solution")
@@ -50,7 +50,7 @@ export function exerciseSyntaxProblems(lesson: LessonIR): Problem[] {
       const test = variant.role === "solution" && !exercise.scene ? exercise.test.file : null;
       return judgingNotebook(lesson, exercise, variant.text).problems.flatMap((problem) => {
         const { kind, cell, line, column, message, hint } = problem;
-        const file = cell === exercise.id ? variant.file : cell === testId(exercise.id) ? test : null;
+        const file = cell === exercise.id ? variant.file : cell === toTestId(exercise.id) ? test : null;
         const cause = kind === "syntax" ? undefined : message;
         return file === null
           ? []
@@ -78,7 +78,7 @@ export function exerciseTypeProblems(lesson: LessonIR, found: readonly TypeProbl
       });
   return lesson.exercises.flatMap((exercise) => [
     ...variantsOf(exercise).flatMap((variant) => typed(variant.file, variantId(exercise, variant))),
-    ...typed(exercise.test.file, testId(exercise.id)),
+    ...typed(exercise.test.file, toTestId(exercise.id)),
     ...(exercise.finalTest ? typed(exercise.finalTest.file, finalTestId(exercise)) : []),
   ]);
 }
@@ -237,7 +237,7 @@ function reasonsOf(
     .filter(({ feedback }) => feedback !== "")
     .flatMap(({ name, file }) => {
       const now = judged.find(({ variant }) => variant.file === file);
-      const [reason] = now ? reasonsIn(judgmentIn(now.result)?.signature ?? "") : [before[name]];
+      const [reason] = now ? listReasons(judgmentIn(now.result)?.signature ?? "") : [before[name]];
       return reason === undefined ? [] : [[name, reason] as const];
     });
   return Object.fromEntries(reasons);

@@ -1,13 +1,13 @@
 import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
-import { answerNotebook, answerRequest, type Notebook } from "@lightcone/notebook";
+import { createAnswerNotebook, createAnswerRequest, type Notebook } from "@lightcone/notebook";
 import type { RunRequest } from "@lightcone/runtime";
 
 export { piecesOf };
 
 /** The notebook that judges an answer: the cells of the lesson, with the answer in its place and the test after it. */
 export const judgingNotebook = (lesson: LessonIR, exercise: LessonExercise, answer: string): Notebook =>
-  answerNotebook(piecesOf(lesson), exerciseTest(exercise), answer);
+  createAnswerNotebook(piecesOf(lesson), exerciseTest(exercise), answer);
 
 /** The request that judges an answer, with the reference solutions of all other exercises. */
 export const judgeRequest = (lesson: LessonIR, exercise: LessonExercise, answer: string): RunRequest =>
-  answerRequest(piecesOf(lesson), exerciseTest(exercise), answer);
+  createAnswerRequest(piecesOf(lesson), exerciseTest(exercise), answer);

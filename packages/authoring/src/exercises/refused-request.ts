@@ -1,7 +1,7 @@
 /** Requests and calls for which a node of a scene has no route. */
 import { isRecord } from "@lightcone/base";
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
-import { parseCell, withoutComments } from "@lightcone/notebook";
+import { parseCell, maskComments } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
 import type { Problem } from "../course/problem.ts";
 
@@ -78,7 +78,7 @@ export function refusalProblem(
 }
 
 function lineWith(source: string, text: string): number | null {
-  const lines = withoutComments(source).split("\n");
+  const lines = maskComments(source).split("\n");
   const index = lines.findIndex((line) => line.includes(text));
   return index === -1 ? null : index + 1;
 }

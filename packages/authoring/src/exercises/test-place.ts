@@ -1,6 +1,6 @@
 /** Where the problems of an exercise's test are reported. */
 import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import type { CellError } from "@lightcone/runtime";
 import type { Problem } from "../course/problem.ts";
 
@@ -17,7 +17,7 @@ export function placeInTest(
   const { file } = exercise.test;
   if (!isJudgedByScene(exercise)) return { file, line: error?.line ?? 1, column: error?.column ?? 1 };
   const cell = lesson.cells.find(({ id }) => id === exercise.scene);
-  const line = error?.cell === testId(exercise.id) ? error.line : null;
+  const line = error?.cell === toTestId(exercise.id) ? error.line : null;
   if (cell === undefined || line === null || line > cell.source.split("\n").length)
     return { file, ...exercise.position };
   return { file, line: cell.position.line + line - 1, column: cell.position.column };

@@ -1,4 +1,4 @@
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import { expect, test } from "vitest";
 import { wordingsOf } from "./test-wordings.ts";
 
@@ -8,7 +8,7 @@ const first = `judge({
 const recorded = wordingsOf(first, undefined);
 
 test("a new test has one wording, and recording it again adds none", () => {
-  expect(recorded.wordings).toEqual([hashOf(first)]);
+  expect(recorded.wordings).toEqual([hashText(first)]);
   expect(wordingsOf(first, recorded)).toEqual(recorded);
 });
 
@@ -22,9 +22,9 @@ judge({
   const { code, wordings } = wordingsOf(reworded, recorded);
   expect({ code, wordings }).toEqual({
     code: recorded.code,
-    wordings: [hashOf(first), hashOf(reworded)],
+    wordings: [hashText(first), hashText(reworded)],
   });
-  expect(wordingsOf(first, { code, wordings }).wordings).toEqual([hashOf(reworded), hashOf(first)]);
+  expect(wordingsOf(first, { code, wordings }).wordings).toEqual([hashText(reworded), hashText(first)]);
 });
 
 test.each([
@@ -33,5 +33,5 @@ test.each([
   ["another name", first.replace("double(1) ===", "triple(1) ===")],
   ["one more check", first.replace("judge({", 'judge({ "one is one": () => true,')],
 ])("%s makes it another test, which nobody has passed yet", (_, text) => {
-  expect(wordingsOf(text, recorded).wordings).toEqual([hashOf(text)]);
+  expect(wordingsOf(text, recorded).wordings).toEqual([hashText(text)]);
 });

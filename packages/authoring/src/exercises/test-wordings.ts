@@ -1,4 +1,4 @@
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import { loadCompiler } from "../types/load-compiler.ts";
 import { tokensIn } from "./tokens.ts";
 
@@ -15,9 +15,9 @@ export type TestWordings = {
 
 /** The wordings of a test. Recorded wordings are kept if only texts have changed since. */
 export function wordingsOf(test: string, recorded: TestWordings | undefined): TestWordings {
-  const now = hashOf(test);
+  const now = hashText(test);
   if (recorded?.code && recorded.wordings?.at(-1) === now) return recorded; // loading the compiler takes a third of a second
-  const code = hashOf(codeIn(test));
+  const code = hashText(codeIn(test));
   const earlier = recorded?.code === code ? recorded.wordings.filter((hash) => hash !== now) : [];
   return { code, wordings: [...earlier, now] };
 }

@@ -1,6 +1,6 @@
 /** Asks the opponent about the scene of an exercise while it runs one of the author's answers. */
 import { type LessonExercise, type LessonIR, piecesOf } from "@lightcone/lessons";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
@@ -35,7 +35,7 @@ export async function askWithAnswer<Answer extends object>(
   question: { readonly kind: string },
 ): Promise<Answer | null> {
   const exercises = lesson.exercises.map((each) => (each === exercise ? { ...each, start } : each));
-  const requests = cellRequests({ ...lesson, exercises }, notebook(piecesOf(lesson)));
+  const requests = cellRequests({ ...lesson, exercises }, createNotebook(piecesOf(lesson)));
   const request = requests.find(({ chain }) => chain.at(-1)!.id === exercise.scene)!;
   const shown = outputs.filter(({ kind }) => kind === "shown").length - 1;
   const asked = [{ changed: {}, question }];

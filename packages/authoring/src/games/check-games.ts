@@ -1,6 +1,6 @@
 /** Checks the scenes of a lesson whose cells have run. `record` does this only to explain a failure, so it never blocks a recording. */
 import { type LessonIR } from "@lightcone/lessons";
-import { inputId, notebook } from "@lightcone/notebook";
+import { toInputId, createNotebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { failedOptionsIn } from "../cells/cell-problems.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
@@ -38,7 +38,7 @@ export async function checkGames(
       gamesIn(outputs).length + failedOptionsIn(outputs).length + sequenceFindings(outputs).length > 0,
   );
   if (scenes.length === 0) return { problems, endings, unheard };
-  const requests = cellRequests(lesson, notebook(piecesOf(lesson)));
+  const requests = cellRequests(lesson, createNotebook(piecesOf(lesson)));
   const options = await executeOptions(context);
   // A guide has the rules of any course, and its check always searches.
   const isOwn = isOwnCourse(context.course) && !lesson.isGuide;
@@ -50,7 +50,7 @@ export async function checkGames(
     const request = requests.find(({ chain }) => chain.at(-1)!.id === cell)!;
     const ids = request.chain.map(({ id }) => id).reverse();
     const cells = ids.flatMap((id) => lesson.cells.filter((one) => one.id === id));
-    const inputs = lesson.inputs.filter(({ name }) => ids.includes(inputId(name)));
+    const inputs = lesson.inputs.filter(({ name }) => ids.includes(toInputId(name)));
     const findings = failedOptionsIn(outputs).map(({ option, message }): Finding => ({
       at: [option],
       message,

@@ -3,8 +3,8 @@ import { dirname } from "node:path";
 import type { StoredGoal } from "@lightcone/diagrams/game";
 import { type ExerciseSource, type LessonIR, piecesOf } from "@lightcone/lessons";
 import type { LessonRepair } from "@lightcone/lessons/repair";
-import { notebook } from "@lightcone/notebook";
-import { editOfRules } from "@lightcone/notebook/game-rules";
+import { createNotebook } from "@lightcone/notebook";
+import { findRuleEdit } from "@lightcone/notebook/game-rules";
 import type { CellResult } from "@lightcone/runtime";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
@@ -69,7 +69,7 @@ function typeProblems({ typeCheck, course }: OpenContext, lesson: LessonIR): Pro
   const answers = (lesson.repairs ?? []).flatMap((repair) => answersOf(repair));
   if (answers.length === 0) return [];
   const asides = answers.map(({ file, text }) => ({ id: file, source: text }));
-  return typeCheck(notebook(piecesOf(lesson)), dirname(course.pathOf(lesson.file)), asides)
+  return typeCheck(createNotebook(piecesOf(lesson)), dirname(course.pathOf(lesson.file)), asides)
     .filter(({ cell }) => asides.some(({ id }) => id === cell))
     .map(({ cell: file, code, message, hint, ...rest }) => ({
       ...rest,
@@ -124,7 +124,7 @@ async function answerProblem(
     );
   const original = lesson.cells.find((one) => one.id === id)?.source;
   if (original === undefined) return unjudged([`The lesson has no cell \`${id}\`.`]);
-  if (editOfRules([{ id, original, source: answer.text }], id)) {
+  if (findRuleEdit([{ id, original, source: answer.text }], id)) {
     const hint = `Copy the goal and the moves from the cell \`${id}\`, or give the code to repair a cell of its own.`;
     return inFile(answer, `${subject} changes the rules of the game`, hint);
   }
@@ -132,12 +132,12 @@ async function answerProblem(
     ...lesson,
     cells: lesson.cells.map((one) => (one.id === id ? { ...one, source: answer.text } : one)),
   };
-  const cells = notebook(piecesOf(repaired));
-  const known = notebook(piecesOf(lesson)).problems;
+  const cells = createNotebook(piecesOf(repaired));
+  const known = createNotebook(piecesOf(lesson)).problems;
   const added = cells.problems.filter((one) => !known.some(({ cell }) => cell === one.cell));
   if (added.length > 0)
     return unjudged(added.map((one) => `Line ${one.line} of \`${one.cell}\`: ${one.message}`));
-  if (!cells.chainOf(cell).includes(id)) return unjudged(["The game uses nothing that this file defines."]);
+  if (!cells.getChain(cell).includes(id)) return unjudged(["The game uses nothing that this file defines."]);
   const request = cellRequests(repaired, cells).find(({ chain }) => chain.at(-1)!.id === cell)!;
   const options = await executeOptions(context);
   // As on the page, the runs and the goal are those of the repaired code.

@@ -7,7 +7,7 @@ import {
   type GameSearchResult,
   searchGame,
 } from "@lightcone/opponent/client";
-import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
+import { applySolution, listSettings } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";
 import { ask, type Game } from "./game.ts";
@@ -24,7 +24,7 @@ export async function judgeRepair(
   options: ExecuteOptions,
 ): Promise<RepairVerdict> {
   const inputs = (goal.inputs ?? []).flatMap((name) => game.inputs.filter((input) => input.name === name));
-  const usual = settingAfter(inputs);
+  const usual = applySolution(inputs);
   const finding = await searchGame({
     async ask(question, { inputs: changed }) {
       const [data] = await ask(game, [{ changed, question }], options);
@@ -33,7 +33,7 @@ export async function judgeRepair(
         : { type: "attack", data };
     },
     runs: game.goals.flatMap((one, run) => (one ? [run] : [])),
-    sample: settingsOf(inputs, goal.solution),
+    sample: listSettings(inputs, goal.solution),
     usual,
     current: usual,
     isAttack: true,

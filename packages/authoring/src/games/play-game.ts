@@ -2,7 +2,7 @@
 import { counted, groupBy } from "@lightcone/base";
 import type { AttackQuestion } from "@lightcone/opponent/client";
 import type { Attack, Review, ReviewQuestion } from "@lightcone/opponent";
-import { type Setting, settingsOf } from "@lightcone/notebook/input-values";
+import { type Setting, listSettings } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { type Finding, playText } from "../cells/finding.ts";
 import { ask, faultKindsOf, type Game, type Trial } from "./game.ts";
@@ -85,7 +85,7 @@ const isUnchanged = (changed: Setting) => Object.keys(changed).length === 0;
 /** The solution's values come first. A scene that says nothing about how it is played may need any input of its cell. */
 function changesOf({ goal, inputs }: Game): { changes: Setting[]; isComplete: boolean } {
   const played = inputs.filter(({ name }) => goal?.inputs?.includes(name) ?? goal?.solution === undefined);
-  const { settings, isComplete } = settingsOf(played, goal?.solution);
+  const { settings, isComplete } = listSettings(played, goal?.solution);
   const changes = settings.map((setting) =>
     Object.fromEntries(
       played.filter(({ name, value }) => setting[name] !== value).map(({ name }) => [name, setting[name]!]),

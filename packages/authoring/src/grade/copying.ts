@@ -1,8 +1,8 @@
 /** Signs that a student has copied. None is a proof: a short answer has few natural forms. */
 import { createHash } from "node:crypto";
 import { groupBy } from "@lightcone/base";
-import { essenceOf } from "@lightcone/notebook";
-import { plainName } from "@lightcone/notebook/exercises";
+import { normalizeSource } from "@lightcone/notebook";
+import { normalizeName } from "@lightcone/notebook/exercises";
 import type { Identities } from "./identities.ts";
 import { nameOf, ownAnswer, takesCode, type Answer } from "./judge-answers.ts";
 import type { Attempt, GradedClass } from "./judge-class.ts";
@@ -14,7 +14,7 @@ const codeKeys = new Map<string, string>();
 
 /** Identifies code without its comments and layout, which are the first things that a copy changes. */
 export function codeKey(code: string): string {
-  const key = codeKeys.get(code) ?? createHash("sha256").update(essenceOf(code)).digest("hex");
+  const key = codeKeys.get(code) ?? createHash("sha256").update(normalizeSource(code)).digest("hex");
   codeKeys.set(code, key);
   return key;
 }
@@ -70,7 +70,7 @@ function borrowedVariants(attempts: readonly Attempt[], identities: Identities):
   const uses = attempts.flatMap((attempt) =>
     (attempt.tries ?? []).map(({ student }) => ({ student, attempt })),
   );
-  return [...groupBy(uses, ({ student }) => plainName(student))].flatMap(([name, group]) => {
+  return [...groupBy(uses, ({ student }) => normalizeName(student))].flatMap(([name, group]) => {
     const sent = [...new Set(group.map(({ attempt }) => attempt))];
     const senders = studentsIn(sent).join("; ");
     if (mayBeOneAuthor(name, sent, identities)) return `variants for the same name from ${senders}`;

@@ -1,8 +1,8 @@
 /** What a student may read about an answer: the public checks in full, and of the hidden ones only whether they pass. */
 import { judgmentText } from "@lightcone/checkers/judge";
 import { type Finding, findingOfAnswer, readFinding, readThrown } from "@lightcone/diagrams/findings";
-import { labAnswer, score, tally } from "@lightcone/notebook/exercises";
-import { placeOfHandler } from "@lightcone/notebook/patterns";
+import { labAnswer, scoreAnswer, tallyChecks } from "@lightcone/notebook/exercises";
+import { locateHandler } from "@lightcone/notebook/patterns";
 import type { TestResult } from "../contained/run-bundled.ts";
 import type { JudgedTry } from "./drills/judge-drill.ts";
 import { doubtLines, drillSummary, tryLine } from "./drills/words.ts";
@@ -95,7 +95,7 @@ function textOf(given: Check): string {
 function aboutAnswer(finding: Finding, { subject, given }: Judged): Finding {
   if (finding.thrown === undefined) return finding;
   if ("exercise" in subject) {
-    const hasHandler = (name: string) => placeOfHandler(given.answer, [name]) !== null;
+    const hasHandler = (name: string) => locateHandler(given.answer, [name]) !== null;
     return findingOfAnswer(finding, { id: subject.exercise.id, hasHandler });
   }
   const { callers, during } = readThrown(finding.thrown);
@@ -140,9 +140,9 @@ function finalTestLine(final: TestResult, t: Wording): string {
 function lostPointsLines(judged: Judged, task: GradedTask, t: Wording): string[] {
   const { results, counted, starter } = judged;
   const points = pointsOf(task, judged);
-  const inPage = score(task, results.slice(0, 1), starter.results.slice(0, 1));
+  const inPage = scoreAnswer(task, results.slice(0, 1), starter.results.slice(0, 1));
   if (points >= inPage) return [];
-  const { own, given, all } = tally(task, counted, starter.counted);
+  const { own, given, all } = tallyChecks(task, counted, starter.counted);
   const ofStarter = findingsOf(starter.counted[1]);
   const hasBroken = findingsOf(counted[1]).some(
     (finding, index) => !finding.passes && !finding.skipped && ofStarter[index]?.passes,

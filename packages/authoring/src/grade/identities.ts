@@ -1,6 +1,6 @@
 /** Finds the students who worked together, and checks whether a typed name belongs to the sender of a file. */
 import { groupBy } from "@lightcone/base";
-import { plainName } from "@lightcone/notebook/exercises";
+import { normalizeName } from "@lightcone/notebook/exercises";
 import { isSameName, isSimilarName, wordsOf } from "./drills/names.ts";
 import type { Attempt, Student } from "./judge-class.ts";
 import type { Mark } from "./marks.ts";
@@ -56,7 +56,7 @@ function mayBeUnknownGroup({ owner: { name, label }, rows: [row], receipt }: Att
 
 function declaredTeams(students: readonly Student[]): Owner[][] {
   const signed = students.flatMap(({ attempts: [attempt] }) => {
-    const typed = plainName(attempt?.receipt.student ?? "");
+    const typed = normalizeName(attempt?.receipt.student ?? "");
     if (attempt === undefined || wordsOf(typed).length < 3) return [];
     const name = namesOf(attempt).findLast((each) => isSimilarName(typed, each));
     return name === undefined ? [] : [{ typed, name, owner: attempt.owner }];

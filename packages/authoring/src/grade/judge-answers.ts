@@ -1,16 +1,16 @@
 /** Runs the tests of exercises and labs on answers, and gives them points. `grade`, `receipt` and the autograder all use it. */
 import { exerciseTest, publishedCode, type Lab } from "@lightcone/lessons";
-import { judgingPlan, type JudgingPlan } from "@lightcone/notebook";
+import { planJudging, type JudgingPlan } from "@lightcone/notebook";
 import {
-  drillScore,
-  solvedVariants,
+  scoreDrill,
+  countSolvedVariants,
   labAnswer,
-  labSlug,
-  score,
+  toLabSlug,
+  scoreAnswer,
   type Receipt,
   type ReceiptAnswer,
 } from "@lightcone/notebook/exercises";
-import { stageRequest } from "@lightcone/notebook/labs";
+import { createStageRequest } from "@lightcone/notebook/labs";
 import type { TestRequest, TestResult } from "../contained/run-bundled.ts";
 import { withFinalTest } from "../exercises/final-test.ts";
 import type { FoundExercise } from "../exercises/find-exercise.ts";
@@ -160,7 +160,7 @@ export function planOf(
   test: number,
 ): JudgingPlan | { readonly error: string } {
   if ("lab" in subject) {
-    const request = stageRequest(subject.lab.tests, subject.lab.stages[test]!.checks, answer);
+    const request = createStageRequest(subject.lab.tests, subject.lab.stages[test]!.checks, answer);
     return "error" in request
       ? { error: `Line ${request.error.line}: ${request.error.message}` }
       : { request, earlier: [] };
@@ -169,7 +169,7 @@ export function planOf(
   const plan =
     uses === undefined
       ? { request: judgeRequest(subject.lesson, exercise, answer), earlier: [] }
-      : judgingPlan(publishedCode(subject.lesson), exerciseTest(exercise), answer, uses);
+      : planJudging(publishedCode(subject.lesson), exerciseTest(exercise), answer, uses);
   return hideModules(plan, [exercise.id, ...Object.keys(uses ?? {})], subject.hiddenModules ?? []);
 }
 
@@ -216,7 +216,7 @@ export const countTests = (subject: CodeSubject): number =>
 export function pointsOf(task: GradedTask, judged: Judged | undefined): number {
   if (judged === undefined) return 0;
   const { subject, counted, starter, tries = [] } = judged;
-  return "drill" in subject ? drillScore(subject.terms, tries) : score(task, counted, starter.counted);
+  return "drill" in subject ? scoreDrill(subject.terms, tries) : scoreAnswer(task, counted, starter.counted);
 }
 
 /** Sorts the answers to one subject, the best first. */
@@ -224,7 +224,7 @@ export function bestFirst(a: Judged, b: Judged): number {
   const total = (each: Judged) => each.subject.tasks.reduce((sum, task) => sum + pointsOf(task, each), 0);
   const passed = ({ subject, counted, tries = [] }: Judged) =>
     "drill" in subject
-      ? solvedVariants(subject.terms, tries)
+      ? countSolvedVariants(subject.terms, tries)
       : [...counted.map(passes), false].indexOf(false);
   return total(b) - total(a) || passed(b) - passed(a);
 }
@@ -238,7 +238,7 @@ export function ownAnswer(subject: CodeSubject, which: "start" | "solution"): Co
   }
   const { name, start, solutions } = subject.lab;
   const answer = (which === "start" ? start : solutions[0]!).text;
-  return { subject, given: { lesson: labSlug(name), exercise: labAnswer, answer } };
+  return { subject, given: { lesson: toLabSlug(name), exercise: labAnswer, answer } };
 }
 
 /** Whether an answer is the starter. A student who has written only comments has still begun. */
@@ -250,7 +250,7 @@ const plainText = (code: string) => code.replace(/\r\n?/g, "\n").trim();
 /** Identifies a subject in its course. A drill has other variants in each assignment. */
 export function nameOf(subject: Subject): string {
   if ("drill" in subject) return `${subject.slugs[0]}/${subject.drill.id} in ${subject.assignment}`;
-  return "lab" in subject ? labSlug(subject.lab.name) : `${subject.lesson.slug}/${subject.exercise.id}`;
+  return "lab" in subject ? toLabSlug(subject.lab.name) : `${subject.lesson.slug}/${subject.exercise.id}`;
 }
 
 export const isDrillOf = ({ assignment, lesson, exercise }: GivenDrill, subject: Subject): boolean =>

@@ -3,7 +3,7 @@ import { groupBy } from "@lightcone/base";
 import type { Assignment } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import {
-  sumOfPoints,
+  sumPoints,
   type Receipt,
   type AssignmentReceipt,
   type ReceiptAnswer,
@@ -153,7 +153,7 @@ export async function judgeClass(handedIn: readonly HandedIn[], options: Options
     const whyWithheld = student.points === null ? [] : explainWithheld(student, subjects);
     return whyWithheld.length === 0 ? student : { ...student, whyWithheld };
   });
-  const possible = sumOfPoints(subjects.flatMap(({ tasks }) => tasks.map(({ points }) => points)));
+  const possible = sumPoints(subjects.flatMap(({ tasks }) => tasks.map(({ points }) => points)));
   return { subjects, students, unjudged, possible, notices };
 }
 
@@ -205,7 +205,7 @@ export const filesOf = ({ attempts, unjudged }: Pick<Student, "attempts" | "unju
 ];
 
 const totalOf = (attempts: readonly Attempt[]) =>
-  sumOfPoints(attempts.flatMap((each) => each.subject.tasks.map((task) => pointsOf(task, each))));
+  sumPoints(attempts.flatMap((each) => each.subject.tasks.map((task) => pointsOf(task, each))));
 
 function studentsOf(attempts: readonly Attempt[], unjudged: readonly Unjudged[]): Student[] {
   const owned = unjudged.filter(({ owner, result }) => owner !== null && result === "not judged");

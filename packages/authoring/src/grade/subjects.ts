@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { groupBy } from "@lightcone/base";
 import { didYouMean, findLesson, type Assignment, type Course } from "@lightcone/lessons";
 import { loadTasks, type CourseReader } from "@lightcone/lessons/load";
-import { labOfSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { parseLabSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { openBundles } from "../contained/bundle.ts";
 import { runContained } from "../contained/run-contained.ts";
 import { libraryFile } from "../course/course-files.ts";
@@ -42,7 +42,7 @@ export function subjectFinder(
     if ("tries" in given) return findDrill(reader, given);
     const { lesson, exercise } = given;
     const key = JSON.stringify([lesson, exercise]);
-    const lab = labOfSlug(lesson);
+    const lab = parseLabSlug(lesson);
     if (!known.has(key)) {
       const found = await (lab === null ? findExercise(reader, lesson, exercise) : findLab([reader], lab));
       known.set(

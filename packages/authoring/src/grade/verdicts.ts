@@ -1,5 +1,11 @@
 /** The results of an answer in words for the instructor. They quote hidden tests. */
-import { hashOf, labAnswer, labSlug, passedStages, solvedVariants } from "@lightcone/notebook/exercises";
+import {
+  hashText,
+  labAnswer,
+  toLabSlug,
+  countPassedStages,
+  countSolvedVariants,
+} from "@lightcone/notebook/exercises";
 import type { TestResult } from "../contained/run-bundled.ts";
 import { complaintsOf } from "../exercises/judgment.ts";
 import { changesSince, type Changes } from "./receipts/receipt-changes.ts";
@@ -20,7 +26,7 @@ type Verdict = {
 export function verdictsOf({ subject, given, results, counted, tries = [] }: Judged): Verdict[] {
   if ("drill" in subject) {
     const { slugs, drill, terms, tasks } = subject;
-    const isSolved = solvedVariants(terms, tries) === terms.variants;
+    const isSolved = countSolvedVariants(terms, tries) === terms.variants;
     const details = [drillSummary(terms, tries), ...doubtLines(tries)];
     return [
       {
@@ -36,10 +42,10 @@ export function verdictsOf({ subject, given, results, counted, tries = [] }: Jud
   if ("lab" in subject) {
     const isAnswerEdited =
       receipt !== null &&
-      !receipt.cells.some(({ id, hash }) => id === labAnswer && hash === hashOf(given.answer));
-    const passed = passedStages(counted);
+      !receipt.cells.some(({ id, hash }) => id === labAnswer && hash === hashText(given.answer));
+    const passed = countPassedStages(counted);
     return subject.lab.stages.map(({ id, number }, index) => ({
-      lesson: labSlug(subject.lab.name),
+      lesson: toLabSlug(subject.lab.name),
       exercise: `${number}-${id}`,
       task: subject.tasks.find(({ stages }) => stages?.at(-1)?.number === number),
       verdict: plainVerdict(

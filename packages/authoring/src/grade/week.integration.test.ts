@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { defineDrill, field } from "@lightcone/checkers/drill";
-import { assignedSeed } from "@lightcone/notebook/exercises";
+import { deriveAssignedSeed } from "@lightcone/notebook/exercises";
 import { parse } from "csv-parse/sync";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { drillSource, openDrillCourse } from "../../test/drill-course.ts";
@@ -18,7 +18,7 @@ const drillOf = (source) =>
 /** Both answers are right. The page had the drill in `source`. */
 function handIn(place, student, source = drillSource) {
   const tries = [1, 2].map((number) => {
-    const seed = assignedSeed("one", "double", { student, number });
+    const seed = deriveAssignedSeed("one", "double", { student, number });
     const { fingerprint } = drillOf(source).variant(seed);
     const answer = drillOf(drillSource).variant(seed).key;
     return { number, student, seed, hash: "", fingerprint, answer, isRight: source === drillSource };

@@ -1,6 +1,6 @@
 /** Why nobody but the instructor can give a student's mark. */
 import { groupBy } from "@lightcone/base";
-import { drillScore } from "@lightcone/notebook/exercises";
+import { scoreDrill } from "@lightcone/notebook/exercises";
 import { isUndecided, type UndecidedCause } from "./drills/judge-drill.ts";
 import { pointsOf, type Judged, type Subject } from "./judge-answers.ts";
 import type { Student } from "./judge-class.ts";
@@ -29,7 +29,7 @@ export function isOpen({ subject, tries = [] }: Judged, best: Judged | undefined
   const [task] = subject.tasks;
   if (!("drill" in subject) || task === undefined) return false;
   const atMost = tries.map((each) => ({ isRight: each.isRight || isUndecided(each) }));
-  return drillScore(subject.terms, atMost) > pointsOf(task, best);
+  return scoreDrill(subject.terms, atMost) > pointsOf(task, best);
 }
 
 function describeDrill({ subject, given, tries = [] }: Judged): string | [] {
@@ -39,6 +39,6 @@ function describeDrill({ subject, given, tries = [] }: Judged): string | [] {
   const reasons = [...groupBy(tries.filter(isUndecided), ({ doubt }) => doubt as UndecidedCause)].map(
     ([cause, group]) => `In ${counted(group.length, "variant")}, ${causes[cause]}.`,
   );
-  const points = `${counted(drillScore(terms, tries), "point")} confirmed, ${drillScore(terms, claimed)} claimed`;
+  const points = `${counted(scoreDrill(terms, tries), "point")} confirmed, ${scoreDrill(terms, claimed)} claimed`;
   return `${given.lesson}/${given.exercise}: ${points}. ${reasons.join(" ")}`;
 }

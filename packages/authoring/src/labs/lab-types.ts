@@ -2,8 +2,8 @@ import { posix, sep } from "node:path";
 import type { Lab } from "@lightcone/lessons";
 import { missingAnnotations, untypedProtocols } from "@lightcone/lessons/lenient-types";
 import { declareWebNames } from "@lightcone/notebook";
-import { labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
-import { impliedImports } from "@lightcone/notebook/implied-imports";
+import { labAnswer, listSuppliedFiles } from "@lightcone/notebook/exercises";
+import { listImpliedImports } from "@lightcone/notebook/implied-imports";
 import { cachedTypes } from "../types/cached-types.ts";
 import type { GradingContext } from "../command/command.ts";
 import { loadCompiler } from "../types/load-compiler.ts";
@@ -14,7 +14,7 @@ import { openProgram } from "../types/type-program.ts";
 import type { LabAnswer } from "./stage-judge.ts";
 
 /** The declarations of the globals that the code of a lab can use. */
-const globalsOf = ({ tests }: Lab) => (impliedImports(tests).length > 0 ? declareWebNames() : "");
+const globalsOf = ({ tests }: Lab) => (listImpliedImports(tests).length > 0 ? declareWebNames() : "");
 
 /** The type errors of a lab's files and of its reference versions, which students would see in their editors. */
 export function labTypeProblems(lab: Lab, { course, cache }: GradingContext): readonly Problem[] {
@@ -70,7 +70,7 @@ export function answerTypeProblems(
   ];
   const files = new Map([
     ...modules.map(({ path, source }) => [path, source] as const),
-    ...suppliedFiles(lab.tests).map(([name, text]) => [pathOf(name), text] as const),
+    ...listSuppliedFiles(lab.tests).map(([name, text]) => [pathOf(name), text] as const),
     [pathOf("(provided).d.ts"), provided],
     [pathOf("(globals).d.ts"), globalsOf(lab)],
     [pathOf("(untyped).d.ts"), untypedProtocols],

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Judgment } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
 import type { SeedChoice } from "@lightcone/notebook/exercises";
-import { stageRequest, type OwnFiles } from "@lightcone/notebook/labs";
+import { createStageRequest, type OwnFiles } from "@lightcone/notebook/labs";
 import { compileChain, type CellError, type CaughtName } from "@lightcone/runtime";
 import { openRealmScripts } from "../contained/bundle.ts";
 import { libraryFile } from "../course/course-files.ts";
@@ -69,7 +69,7 @@ export async function openStageJudge(
     seeds: SeedChoice,
     onStatus?: (status: string) => void,
   ): Promise<StageResult> {
-    const request = stageRequest(lab.tests, stage.checks, answer, seeds, own);
+    const request = createStageRequest(lab.tests, stage.checks, answer, seeds, own);
     if ("error" in request)
       return { stage, passes: false, isUntested: false, judgment: null, error: request.error, seconds: 0 };
     const runner = idle.pop() ?? (await new Promise<Runner>((resolve) => waiting.push(resolve)));

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { CourseReader, Loaded } from "@lightcone/lessons/load";
-import { messageAbout } from "@lightcone/notebook/code-failure";
+import { formatFailure } from "@lightcone/notebook/code-failure";
 import { libraryFile } from "../course/course-files.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
@@ -75,7 +75,7 @@ async function loadingProblems(
   const problems = new Map<string, Problem>();
   for (const { cell, error } of results) {
     if (error === null) continue;
-    const cause = error.detail?.code === "module-failed" ? error.detail.cause : messageAbout("It", error);
+    const cause = error.detail?.code === "module-failed" ? error.detail.cause : formatFailure("It", error);
     if (problems.has(cause)) continue;
     problems.set(cause, {
       file: files.nameOf(files.entries.get(cell)!),

@@ -5,7 +5,7 @@
 import { posix, relative, sep } from "node:path";
 import type ts from "typescript";
 import { courseSources, isCourseModule, packageTypes } from "@lightcone/notebook/module-names";
-import { homesNeededBy, rootModule } from "@lightcone/notebook/root-module";
+import { findNeededSourceModules, rootModule } from "@lightcone/notebook/root-module";
 import { loadCompiler } from "../types/load-compiler.ts";
 import type { Compiled } from "../types/type-program.ts";
 import { isOurs, isPath } from "../types/import-advice.ts";
@@ -57,7 +57,7 @@ export function sourcesOf(
     let { text } = file;
     for (const { specifier, target, start, end } of importsOf(file).toSorted((a, b) => b.start - a.start)) {
       if (isOurs(specifier)) {
-        const modules = specifier === rootModule ? homesNeededBy(file.text) : [specifier];
+        const modules = specifier === rootModule ? findNeededSourceModules(file.text) : [specifier];
         for (const module of modules) needs.add(module);
         continue;
       }

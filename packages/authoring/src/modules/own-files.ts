@@ -4,7 +4,7 @@ import { extname, relative, resolve } from "node:path";
 import type { OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
 import { decodeText } from "@lightcone/lessons/load";
 import { isCourseModule } from "@lightcone/notebook/module-names";
-import { rootModule, rootSource } from "@lightcone/notebook/root-module";
+import { rootModule, generateRootSource } from "@lightcone/notebook/root-module";
 import { isOurs, isPath, notImportable, type Words } from "../types/import-advice.ts";
 import type { ModuleFiles } from "../course/module-files.ts";
 import { mentionsServices } from "./mentions-services.ts";
@@ -61,7 +61,10 @@ export function ownFiles(files: ModuleFiles): { readonly plugin: Plugin; readonl
     bundle.onLoad({ filter: /./, namespace: "entry" }, ({ path }) => ({
       contents: `import * as all from ${JSON.stringify(path)}; export default all;`,
     }));
-    bundle.onLoad({ filter: /./, namespace: rootModule }, () => ({ contents: rootSource(), loader: "ts" }));
+    bundle.onLoad({ filter: /./, namespace: rootModule }, () => ({
+      contents: generateRootSource(),
+      loader: "ts",
+    }));
     bundle.onLoad({ filter: /./, namespace: hiddenGlobalsModule }, () => ({ contents: hiddenGlobalsSource }));
     bundle.onLoad({ filter: /./, namespace: "file" }, async ({ path }) => {
       if (files.inside(path) === null) return null;

@@ -6,7 +6,7 @@ import { courseWith, installed, type Files } from "../../test/course-with.ts";
 import { withModules } from "../execute/with-modules.ts";
 
 const standard: Library = {
-  doors: (meter) => ({ "lightcone/simulation": { simulate: (events: number) => meter.spend(events) } }),
+  modules: (meter) => ({ "lightcone/simulation": { simulate: (events: number) => meter.spend(events) } }),
   present: () => null,
 };
 

@@ -1,4 +1,4 @@
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import { expect, test } from "vitest";
 import { createTypeCheck } from "../types/type-check.ts";
 import { modulesOf } from "./course-modules.ts";
@@ -44,7 +44,7 @@ test("the site gets the types, the versions and the licenses of packages", async
     untyped: ["loose"],
   });
   // The editor has only these files.
-  const cells = notebook([
+  const cells = createNotebook([
     { id: "c", source: 'import { total } from "course/a"; const text: string = total;' },
   ]);
   expect(createTypeCheck()(cells, courseWith(sources.files).folder)).toMatchObject([{ code: "TS2322" }]);

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { isError, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { resultProblems, dependencyProblems } from "../cells/cell-problems.ts";
 import { choiceFailures, contentOf, runChoices } from "../recordings/recorded-choices.ts";
@@ -29,7 +29,7 @@ export async function computeRecordings(
   options: ExecuteOptions,
 ): Promise<Computed> {
   const recordings = new Map<string, object>();
-  const cells = notebook(piecesOf(lesson));
+  const cells = createNotebook(piecesOf(lesson));
   const failed = new Set(cells.problems.map(({ cell }) => cell));
   // Otherwise a cell that hangs would cost the whole time limit again for each choice and each answer.
   const canRun = ({ chain }: RunRequest) => !chain.some(({ id }) => failed.has(id));

@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { LessonExercise, LessonIR } from "@lightcone/lessons";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
-import { reasonsIn } from "@lightcone/notebook/exercises";
+import { listReasons } from "@lightcone/notebook/exercises";
 import { thisRelease } from "../compare/release.ts";
 import { writeIfChanged } from "../course/files.ts";
 import { formatRecording, readOutput } from "./recording.ts";
@@ -55,7 +55,7 @@ const failingIn = ({ wrong }: Recorded) =>
   Object.fromEntries(
     Object.entries(wrong).map(([name, signature]) => [
       name,
-      reasonsIn(signature).map((reason) => String((JSON.parse(reason) as unknown[] | null)?.[0])),
+      listReasons(signature).map((reason) => String((JSON.parse(reason) as unknown[] | null)?.[0])),
     ]),
   );
 

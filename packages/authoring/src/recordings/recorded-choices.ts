@@ -2,7 +2,7 @@
 import { rm } from "node:fs/promises";
 import { combinationsOf, type Combination, type LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
-import { inputCell } from "@lightcone/notebook";
+import { createInputCell } from "@lightcone/notebook";
 import type { Setting } from "@lightcone/notebook/input-values";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { differenceFrom, type Recording } from "../compare/compare-results.ts";
@@ -36,7 +36,7 @@ export async function runChoices(
 
 /** A request with other values for some inputs. */
 export function withInputs(request: RunRequest, inputs: LessonIR["inputs"], values: Setting): RunRequest {
-  const chosen = inputs.map((input) => inputCell(input, values[input.name]));
+  const chosen = inputs.map((input) => createInputCell(input, values[input.name]));
   return { ...request, chain: request.chain.map((own) => chosen.find(({ id }) => id === own.id) ?? own) };
 }
 

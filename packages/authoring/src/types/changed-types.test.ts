@@ -1,4 +1,4 @@
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import { expect, test, vi } from "vitest";
 import { courseWith } from "../../test/course-with.ts";
 import { followPrograms } from "./changed-types.ts";
@@ -15,7 +15,9 @@ test("after every edit, the errors are those of a fresh compiler", () => {
   const { folder, write } = courseWith({});
   const followed = followTypes();
   const codesAfter = (edit: Readonly<Record<string, string>>) => {
-    const cells = notebook(Object.entries({ ...original, ...edit }).map(([id, source]) => ({ id, source })));
+    const cells = createNotebook(
+      Object.entries({ ...original, ...edit }).map(([id, source]) => ({ id, source })),
+    );
     const found = followed(cells, folder);
     expect(found).toEqual(createTypeCheck()(cells, folder));
     return found.map(({ cell, code }) => `${cell} ${code}`);

@@ -1,5 +1,5 @@
 import { relative } from "node:path";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import { describe, expect, test } from "vitest";
 import { createTypeCheck } from "./type-check.ts";
 
@@ -7,7 +7,7 @@ const typeCheck = createTypeCheck();
 
 function problemsOf(sources: Readonly<Record<string, string>>, folder = import.meta.dirname) {
   const cells = Object.entries(sources).map(([id, source]) => ({ id, source }));
-  return typeCheck(notebook(cells), folder).map(
+  return typeCheck(createNotebook(cells), folder).map(
     ({ cell, line, column, code, message }) => `${cell}:${line}:${column} ${code} ${message}`,
   );
 }
@@ -56,7 +56,7 @@ describe("type errors", () => {
 });
 
 test("asides can use the names of all cells, and cells cannot use theirs", () => {
-  const book = notebook([
+  const book = createNotebook([
     { id: "given", source: "const one: number = 1;" },
     { id: "later", source: "const two: number = answer(one);" },
     { id: "answer", source: "const answer = (n: number) => 2 * n;" },

@@ -2,7 +2,7 @@ import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
 import { consoleDeclaration, webGlobalTypes } from "@lightcone/lessons/web-globals";
-import { declareGlobals, moduleText, type Notebook, usesServices } from "@lightcone/notebook";
+import { declareGlobals, toModuleText, type Notebook, usesServices } from "@lightcone/notebook";
 import { findCourse } from "../course/course-files.ts";
 import { adviceFor } from "./type-advice.ts";
 import { type MissingMember, missingMember } from "./missing-member.ts";
@@ -76,7 +76,7 @@ function typeCheckWith(cache: ResultCache | undefined, errorsIn: typeof allError
     const files = new Map([
       [posix.join(folder, "provided.d.ts"), provided],
       [globalsPath(folder), globals()],
-      ...modules.map(({ path, source }) => [path, moduleText(source)] as const),
+      ...modules.map(({ path, source }) => [path, toModuleText(source)] as const),
     ]);
     const own = entriesOf(findCourse(folder) ?? folder);
     const key = { types: [...files], own: [...own] };
@@ -116,7 +116,9 @@ const failedImport = ["TS2305", "TS2307", "TS2724"];
 /** A failed import has no type, so the compiler asks for annotations wherever it is used. */
 function withoutLostTypes(problems: readonly TypeProblem[], notebook: Notebook): TypeProblem[] {
   const importers = problems.filter(({ code }) => failedImport.includes(code)).map(({ cell }) => cell);
-  const users = notebook.cells.flatMap(({ id }) => (importers.includes(id) ? notebook.dependentsOf(id) : []));
+  const users = notebook.cells.flatMap(({ id }) =>
+    importers.includes(id) ? notebook.getDependents(id) : [],
+  );
   const untyped = new Set([...importers, ...users]);
   const consequences = missingAnnotations.map((code) => `TS${code}`);
   return problems.filter(({ cell, code }) => !untyped.has(cell) || !consequences.includes(code));

@@ -5,7 +5,7 @@ import { dirname, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type ts from "typescript";
 import { decodeLossily } from "@lightcone/lessons/encodings";
-import { rootModule, rootSource } from "@lightcone/notebook/root-module";
+import { rootModule, generateRootSource } from "@lightcone/notebook/root-module";
 import { isFormerName } from "@lightcone/notebook/former-names";
 import { loadCompiler } from "./load-compiler.ts";
 
@@ -68,7 +68,7 @@ export function readSource(path: string): string | undefined {
 export const rootPath = resolve(fileURLToPath(import.meta.url), "../root-module.ts").replaceAll(sep, "/");
 
 export function openProgram(project: Project): Compiled {
-  const files = new Map([...(project.files ?? []), [rootPath, rootSource()]]);
+  const files = new Map([...(project.files ?? []), [rootPath, generateRootSource()]]);
   const modules = new Map([...project.modules, [rootModule, rootPath]]);
   const inputs = new Map<string, string>();
   const read = (path: string) => {

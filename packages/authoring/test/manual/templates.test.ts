@@ -1,6 +1,6 @@
 import { type Chart, readChart } from "@lightcone/diagrams";
 import { type NotebookDocument, readNotebook, writeNotebook } from "@lightcone/lessons/notebook";
-import { inputCell } from "@lightcone/notebook";
+import { createInputCell } from "@lightcone/notebook";
 import type { CellSource, Output } from "@lightcone/runtime";
 import { readExecution, summaryFromJson } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
@@ -14,7 +14,7 @@ const { templates } = await loadFile<{ templates: readonly { id: string; noteboo
 
 const cellsOf = ({ blocks }: NotebookDocument): CellSource[] =>
   blocks.flatMap((block) =>
-    block.kind === "text" ? [] : block.kind === "code" ? [block] : [inputCell(block.input)],
+    block.kind === "text" ? [] : block.kind === "code" ? [block] : [createInputCell(block.input)],
   );
 
 /** Runs a cell of a template. Each edit replaces a text, as a reader who follows "Try it" would. */

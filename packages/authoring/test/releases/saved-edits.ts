@@ -1,7 +1,7 @@
 /** Runs saved edits in today's lessons, as the page does. */
 import { join } from "node:path";
 import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
-import { answerRequest, notebook } from "@lightcone/notebook";
+import { createAnswerRequest, createNotebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { renameImports } from "@lightcone/notebook/former-names";
 import { resultProblems } from "../../src/cells/cell-problems.ts";
@@ -37,10 +37,10 @@ const editedPieces = (lesson: LessonIR, edit: SavedEdit) =>
 
 function requestFor(
   lesson: LessonIR,
-  edited: ReturnType<typeof notebook>,
+  edited: ReturnType<typeof createNotebook>,
   cell: LessonIR["cells"][number],
 ): RunRequest {
-  const chain = edited.chainOf(cell.id).map((id) => {
+  const chain = edited.getChain(cell.id).map((id) => {
     const { source, privateNames } = edited.cells.find((each) => each.id === id)!;
     const isNodeMemory = lesson.exercises.some((exercise) => exercise.id === id && exercise.scene);
     return { id, source, privateNames, ...(isNodeMemory && { isNodeMemory }) };
@@ -64,8 +64,12 @@ export function openRunner() {
   async function failuresOf(lesson: LessonIR, edit: SavedEdit): Promise<string[]> {
     const pieces = piecesOf(lesson);
     const withEdit = editedPieces(lesson, edit);
-    const edited = notebook(withEdit);
-    const affected = [edit.id, ...notebook(pieces).dependentsOf(edit.id), ...edited.dependentsOf(edit.id)];
+    const edited = createNotebook(withEdit);
+    const affected = [
+      edit.id,
+      ...createNotebook(pieces).getDependents(edit.id),
+      ...edited.getDependents(edit.id),
+    ];
     const failures = edited.problems.map(({ cell, message }) => `${cell}: ${message}`);
     for (const cell of lesson.cells.filter(({ id }) => affected.includes(id))) {
       const result = await run(requestFor(lesson, edited, cell));
@@ -79,7 +83,7 @@ export function openRunner() {
     }
     for (const exercise of lesson.exercises) {
       const answer = exercise.id === edit.id ? edit.source : exercise.solution.text;
-      const request = answerRequest(withEdit, exerciseTest(exercise), answer);
+      const request = createAnswerRequest(withEdit, exerciseTest(exercise), answer);
       const chains = [...request.chain, ...judgeRequest(lesson, exercise, answer).chain];
       if (!chains.some(({ id }) => id === edit.id)) continue;
       const result = await run(request);
@@ -93,7 +97,7 @@ export function openRunner() {
 
   function resultOf(lesson: LessonIR, edit: SavedEdit, id: string): Promise<CellResult> {
     const cell = lesson.cells.find((each) => each.id === id)!;
-    return run(requestFor(lesson, notebook(editedPieces(lesson, edit)), cell));
+    return run(requestFor(lesson, createNotebook(editedPieces(lesson, edit)), cell));
   }
 
   /** Whether an answer passes; the message of the error if it cannot be judged. */
@@ -105,7 +109,7 @@ export function openRunner() {
   /** What the opponent finds in the game of the cell `id` after an edit. */
   async function attackOn(lesson: LessonIR, edit: SavedEdit, id: string) {
     const cell = lesson.cells.find((each) => each.id === id)!;
-    const request = requestFor(lesson, notebook(editedPieces(lesson, edit)), cell);
+    const request = requestFor(lesson, createNotebook(editedPieces(lesson, edit)), cell);
     const game = gamesIn((await run(request)).outputs)[0]!;
     const goal = game.goals.find(Boolean)!;
     return { goal, ...(await judgeRepair({ ...game, request, inputs: lesson.inputs }, goal, options)) };

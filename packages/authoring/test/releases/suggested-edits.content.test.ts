@@ -1,6 +1,6 @@
 /** After an edit that a lesson suggests, its later figures must still tell the truth. */
 import { piecesOf } from "@lightcone/lessons";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import { afterAll, expect, test } from "vitest";
 import { loadLesson } from "../load-lesson.ts";
 import { course } from "../../src/course/folders.ts";
@@ -26,7 +26,7 @@ test.each([
 ])("no figure of %s depends on an attempt to repair %s", async (slug, id) => {
   const pieces = piecesOf(await lessonWith(slug));
   expect(pieces.map((piece) => piece.id)).toContain(id);
-  expect(notebook(pieces).dependentsOf(id)).toEqual([]);
+  expect(createNotebook(pieces).getDependents(id)).toEqual([]);
 });
 
 test.each([
@@ -43,7 +43,7 @@ test.each([
 
 test("only the game of thresholds depends on an attempt to repair its scoreboard", async () => {
   const pieces = piecesOf(await lessonWith("thresholds"));
-  expect(notebook(pieces).dependentsOf("ask-all")).toEqual(["high-score"]);
+  expect(createNotebook(pieces).getDependents("ask-all")).toEqual(["high-score"]);
 });
 
 test.for([

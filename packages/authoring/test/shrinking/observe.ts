@@ -62,10 +62,10 @@ export function observe(request: RunRequest, only?: ReadonlySet<string>): Observ
     return typeof given === "function" ? run : { ...given, check: run };
   }
 
-  function doors(meter, divide) {
+  function openModules(meter, divide) {
     // The predicates of a test still spend events when they judge a run after the chain has ended.
     const lasting = { ...meter, spend: (...spent) => isOver || meter.spend(...spent) };
-    const modules = library.doors(lasting, divide);
+    const modules = library.modules(lasting, divide);
     const simulation = modules["lightcone/simulation"];
     const judging = modules["lightcone/checkers/judge"];
     return {
@@ -95,7 +95,7 @@ export function observe(request: RunRequest, only?: ReadonlySet<string>): Observ
     };
   }
 
-  executeChain(request, { library: { ...library, doors }, realm: globalThis });
+  executeChain(request, { library: { ...library, modules: openModules }, realm: globalThis });
   isOver = true;
   return { findings, calls, simulating };
 }

@@ -1,6 +1,6 @@
 // @module-tag deep
 /** As `same-bug.content.test.ts`, for the labs. Both take minutes, and separate files run side by side. */
-import { stageRequest } from "@lightcone/notebook/labs";
+import { createStageRequest } from "@lightcone/notebook/labs";
 import { test, vi } from "vitest";
 import { course as folder } from "../../src/course/folders.ts";
 import { trialsOf } from "../../src/labs/verify-lab.ts";
@@ -15,7 +15,7 @@ async function ofLab(labFolder) {
   const lab = (await reader.lab(labFolder)).value;
   const wrong = trialsOf(lab).trials.filter(({ name, group }) => group === "bugs" || name === "start");
   return lab.stages.flatMap((stage) => {
-    const requestOf = (text, seeds) => stageRequest(lab.tests, stage.checks, text, seeds);
+    const requestOf = (text, seeds) => createStageRequest(lab.tests, stage.checks, text, seeds);
     const reference = observe(requestOf(lab.solutions[0].text, { seed: 1 }));
     return wrong
       .filter(({ fails, text }) => fails === stage && !("error" in requestOf(text)))

@@ -1,7 +1,7 @@
 /** The requests that the site sends to the sandbox when a reader runs a cell or checks a right answer. */
 import { cellRequests } from "@lightcone/authoring/check";
 import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
-import { answerRequest, notebook } from "@lightcone/notebook";
+import { createAnswerRequest, createNotebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 
 export type Job = {
@@ -12,7 +12,7 @@ export type Job = {
 };
 
 export function cellJobs(lesson: LessonIR): Job[] {
-  const requests = cellRequests(lesson, notebook(piecesOf(lesson)));
+  const requests = cellRequests(lesson, createNotebook(piecesOf(lesson)));
   return lesson.cells.map(({ id, expectThrows }, place) => ({
     name: `${lesson.slug}, cell ${id}`,
     request: requests[place]!,
@@ -23,7 +23,7 @@ export function cellJobs(lesson: LessonIR): Job[] {
 export const exerciseJobs = (lesson: LessonIR): Job[] =>
   lesson.exercises.map((exercise) => ({
     name: `${lesson.slug}, exercise ${exercise.id}`,
-    request: answerRequest(piecesOf(lesson), exerciseTest(exercise), exercise.solution.text),
+    request: createAnswerRequest(piecesOf(lesson), exerciseTest(exercise), exercise.solution.text),
     isRight: passes,
   }));
 

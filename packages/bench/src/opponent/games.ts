@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
-import { inputCell } from "@lightcone/notebook";
-import { settingsOf } from "@lightcone/notebook/input-values";
+import { createInputCell } from "@lightcone/notebook";
+import { listSettings } from "@lightcone/notebook/input-values";
 import type { CellResult } from "@lightcone/runtime";
 import type { Execution } from "@lightcone/simulation";
 import { cellJobs } from "../course/requests.ts";
@@ -23,9 +23,9 @@ export const gamesOf = (course: CourseReader, lesson: LessonIR): Game[] =>
       if (goal === undefined) return [];
       const inputs = lesson.inputs.filter((input) => goal.inputs?.includes(input.name));
       const taskFor = (variant: Variant): Task => {
-        const { settings } = settingsOf(inputs, variant === "without solution" ? [] : goal.solution);
+        const { settings } = listSettings(inputs, variant === "without solution" ? [] : goal.solution);
         const requests = settings.map((setting) => {
-          const set = inputs.map((input) => inputCell(input, setting[input.name]));
+          const set = inputs.map((input) => createInputCell(input, setting[input.name]));
           return {
             ...request,
             chain: request.chain.map((own) => set.find(({ id }) => id === own.id) ?? own),

@@ -1,5 +1,5 @@
 /** Runs in the process that is measured. It asks the questions of "Attack my code", in the order of the page. */
-import { libraryOf } from "@lightcone/cell-library";
+import { createLibrary } from "@lightcone/cell-library";
 import type { AttackQuestion } from "@lightcone/opponent/client";
 import { answerAttack, type Attack } from "@lightcone/opponent";
 import { executeChain, type RunRequest } from "@lightcone/runtime";
@@ -19,7 +19,7 @@ export type Task = {
 
 export type Searched = Cost & { readonly kind: Attack["kind"] };
 
-export function search(task: Task, modules: Parameters<typeof libraryOf>[0]): Searched {
+export function search(task: Task, modules: Parameters<typeof createLibrary>[0]): Searched {
   const { variant, requests, shown, runs } = task;
   const opponent = {
     answerAttack: (all: readonly Run[], question: unknown, meter: Meter) =>
@@ -29,7 +29,7 @@ export function search(task: Task, modules: Parameters<typeof libraryOf>[0]): Se
         meter,
       ),
   };
-  const library = libraryOf({ ...modules, "lightcone/diagrams/opponent": opponent });
+  const library = createLibrary({ ...modules, "lightcone/diagrams/opponent": opponent });
   const searches = requests.length * runs.length;
   const attack = (request: RunRequest, run: number) => {
     const question: AttackQuestion = {

@@ -1,6 +1,6 @@
 /** Finds the file and the code of a cell, a starter or a solution. */
 import type { StarterTask } from "@lightcone/authoring/check";
-import { isError, isIncluded, labNames, labSlug, textsOf } from "@lightcone/lessons";
+import { isError, isIncluded, labNames, toLabSlug, textsOf } from "@lightcone/lessons";
 import type { CourseLesson, LessonProblem } from "@lightcone/lessons";
 import type { Block } from "@lightcone/lessons/blocks";
 import type { CourseFolder } from "@lightcone/lessons/course-folder";
@@ -29,7 +29,7 @@ export async function findBlock(
   if (entry !== undefined)
     return isIncluded(entry.path) ? copyFirst(entry.slug) : inLesson(reader, entry, block);
   const names = labNames(course.value);
-  const place = names.map(labSlug).indexOf(block.lesson);
+  const place = names.map(toLabSlug).indexOf(block.lesson);
   const path = course.value.labs?.[place];
   if (path === undefined) return `The course has no lesson or lab “${block.lesson}”. Load the page again.`;
   return isIncluded(path) ? copyFirst(`lab ${names[place]}`) : inLab(reader, path, block);

@@ -7,7 +7,7 @@ import { parentPort, workerData } from "node:worker_threads";
 import { combinationsOf, textsOf, type CourseLesson } from "@lightcone/lessons";
 import { todoFile, translationsFile } from "@lightcone/lessons/editor";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import { coursePrefix, mayImport } from "@lightcone/notebook/module-names";
 import {
   asidesOf,
@@ -133,7 +133,7 @@ async function prepare(reader: CourseReader, entries: readonly CourseLesson[]): 
   for (const entry of entries) {
     const lesson = await reader.lesson(entry);
     if (!lesson.ok || lesson.value.cells.length === 0) continue;
-    const cells = notebook(piecesOf(lesson.value));
+    const cells = createNotebook(piecesOf(lesson.value));
     createTypeCheck()(cells, dirname(reader.pathOf(lesson.value.file)), asidesOf(lesson.value));
     return;
   }

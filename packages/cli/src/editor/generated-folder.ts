@@ -10,7 +10,7 @@ import { isIncluded, textsOf, type CourseLesson } from "@lightcone/lessons";
 import { elementTypes, jsonSchemas } from "@lightcone/lessons/editor";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { declareWebNames } from "@lightcone/notebook";
-import { impliedImports } from "@lightcone/notebook/implied-imports";
+import { listImpliedImports } from "@lightcone/notebook/implied-imports";
 import type { CourseContext } from "../context.ts";
 import { listFile } from "../courses/course-list.ts";
 import { compilerSettings } from "./compiler-settings.ts";
@@ -78,7 +78,7 @@ export async function writeGenerated(
 
   const labs = (course.value.labs ?? []).filter((path) => !isIncluded(path));
   const loaded = await Promise.all(labs.map((path) => reader.lab(path)));
-  const hasAsyncLab = loaded.some((lab) => lab.ok && impliedImports(lab.value.tests).length > 0);
+  const hasAsyncLab = loaded.some((lab) => lab.ok && listImpliedImports(lab.value.tests).length > 0);
   const modules = moduleFilesOf(reader);
   const hasServices = hasAsyncLab || (modules !== null && mentionsServices(modules));
   await write(join(folder, "services.d.ts"), hasServices ? declareWebNames() : "");

@@ -4,8 +4,8 @@
  */
 import { piecesOf, type LessonIR } from "@lightcone/lessons";
 import {
-  moduleText,
-  notebook,
+  toModuleText,
+  createNotebook,
   servicesModule,
   usesServices,
   webNames,
@@ -33,7 +33,7 @@ export function lessonNames(lesson: LessonIR, specifierOf: (file: string) => str
     ]),
     ...(lesson.repairs ?? []).flatMap(({ solution, right, wrong }) => [solution ?? [], right, wrong]),
   ].flat();
-  const { cells } = notebook(sources.length === 0 ? [] : piecesOf(lesson));
+  const { cells } = createNotebook(sources.length === 0 ? [] : piecesOf(lesson));
   const defining = cells.filter(({ shares }) => shares.length > 0);
   const homes = new Map<string, Home>();
   if (usesServices(cells))
@@ -67,7 +67,7 @@ function copyOf({ id, source, parsed }: NotebookCell, homes: ReadonlyMap<string,
   return [
     "// @ts-nocheck", // `check` reports the type errors of cells in their lesson, and some cells have them on purpose
     `// A generated copy of "${id}". Edit the original in its lesson.\n`,
-    moduleText(source),
+    toModuleText(source),
     ...imports,
     ...aliases,
   ].join("\n");

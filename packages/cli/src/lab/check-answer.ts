@@ -9,7 +9,7 @@ import {
 } from "@lightcone/authoring/labs";
 import { printable } from "@lightcone/histories/examine";
 import type { LabStage } from "@lightcone/lessons";
-import { checkingOrder, failingSeeds, type SeedChoice } from "@lightcone/notebook/exercises";
+import { orderStages, collectFailingSeeds, type SeedChoice } from "@lightcone/notebook/exercises";
 import { whyNotWritable } from "../histories/outputs.ts";
 import { progressLine } from "../histories/progress-line.ts";
 import type { LabContext } from "./context.ts";
@@ -75,7 +75,7 @@ async function checkOnce(
   stopped: Promise<unknown>,
 ): Promise<number> {
   const { lab, stage: goal, cwd, print } = context;
-  const stages = goal === undefined ? lab.stages : checkingOrder(lab.stages, goal);
+  const stages = goal === undefined ? lab.stages : orderStages(lab.stages, goal);
   const results: StageResult[] = [];
   const typeErrors: ReturnType<typeof answerTypeProblems> = [];
   const report = { lab, file, seed, stages, results, typeErrors, hints, ...answer };
@@ -93,7 +93,7 @@ async function checkOnce(
       const result = await Promise.race([stopped.then(() => null), running.get(stage)!]);
       if (result === null) return unfinished;
       results.push(result);
-      if (result.judgment) failed.set(stage, failingSeeds(result.judgment.findings));
+      if (result.judgment) failed.set(stage, collectFailingSeeds(result.judgment.findings));
       // One seed need not reach every situation, and the run that the student wants to see may be in a later stage.
       const goesOn = result.passes || (result.isUntested && seed !== undefined);
       // After a syntax error, the compiler only guesses what the code means.

@@ -1,7 +1,7 @@
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { codeOnly } from "@lightcone/notebook";
-import { suppliedFiles } from "@lightcone/notebook/exercises";
+import { maskCommentsAndLiterals } from "@lightcone/notebook";
+import { listSuppliedFiles } from "@lightcone/notebook/exercises";
 import { writeNew } from "../new/new-course.ts";
 import { checkCommand, labCommand, type LabContext, taskCommand } from "./context.ts";
 import type { NewAnswer } from "../commands/lab.ts";
@@ -21,7 +21,7 @@ export async function newAnswer({ file }: NewAnswer, context: LabContext): Promi
   }
   if (!(await write(file, before?.reference ?? lab.start.text)))
     return refuse(`${file} exists already. Choose another name.`);
-  for (const [path, text] of suppliedFiles(lab.tests)) await write(join(dirname(file), path), text);
+  for (const [path, text] of listSuppliedFiles(lab.tests)) await write(join(dirname(file), path), text);
   print(`
 Read the overview and the task on the lab's page, /labs/${lab.name}/, or here:
   ${labCommand} task ${lab.name}
@@ -45,7 +45,7 @@ async function isInCommonJs(folder: string): Promise<boolean> {
 
 /** Without a special setting, `tsc` refuses to import a path that ends in `.ts`. With `.js`, it finds the same file. */
 function withJsImports(text: string): string {
-  const code = codeOnly(text);
+  const code = maskCommentsAndLiterals(text);
   const imports = /(\b(?:from|import)\s*["']\.\.?\/[^"'\n]*)\.ts(?=["'])/g;
   return text.replace(imports, (whole, start: string, at: number) =>
     code[at] === " " ? whole : `${start}.js`,

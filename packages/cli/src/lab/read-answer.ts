@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import type { LabAnswer } from "@lightcone/authoring/labs";
 import type { Lab } from "@lightcone/lessons";
 import { decodeUnicode } from "@lightcone/lessons/encodings";
-import { answerInFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
+import { readAnswerFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
 import { readOwnFiles } from "@lightcone/notebook/labs";
 import { explain } from "../histories/input.ts";
 import { labCommand } from "./context.ts";
@@ -25,7 +25,7 @@ export function readMainFile(
     const text = textOf(file, cwd);
     if (text === null)
       return `There is no file ${file}. To begin the lab, write \`${labCommand} new ${lab} FILE\`.`;
-    const found = answerInFile(file, text, lab);
+    const found = readAnswerFile(file, text, lab);
     return typeof found === "string" ? found : { ...found, isReceipt: found.answer !== text };
   });
 }

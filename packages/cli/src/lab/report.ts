@@ -1,5 +1,5 @@
 /** The result of `lab check` as text, as JSON and as a page. */
-import { messageAbout } from "@lightcone/notebook/code-failure";
+import { formatFailure } from "@lightcone/notebook/code-failure";
 import {
   type answerTypeProblems,
   type LabAnswer,
@@ -9,9 +9,9 @@ import {
 import { printable } from "@lightcone/histories/examine";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
-import { exerciseOfTest, isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
-import { impliedImports } from "@lightcone/notebook/implied-imports";
-import { languageHints } from "@lightcone/notebook/habits";
+import { parseTestId, isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
+import { listImpliedImports } from "@lightcone/notebook/implied-imports";
+import { findLanguageHints } from "@lightcone/notebook/habits";
 import { checkCommand, taskCommand } from "./context.ts";
 import { labJson } from "../commands/lab.ts";
 import { nameOfFile } from "./read-answer.ts";
@@ -48,9 +48,9 @@ const fileOf = (cell: string, { file }: Report) =>
 function errorOf({ error }: StageResult, report: Report) {
   if (error === null) return null;
   const { cell, line, column, hint, during } = error;
-  const message = messageAbout("The code", error);
+  const message = formatFailure("The code", error);
   const place =
-    exerciseOfTest(cell) === null
+    parseTestId(cell) === null
       ? { file: fileOf(cell, report), line, column }
       : { file: report.file, line: null, column: null };
   return { ...place, message, hint, ...(during && { during }) };
@@ -79,9 +79,9 @@ function errorText(result: StageResult, report: Report): string[] {
       .map((line) => line.trim())
       .join(" ")}`,
   }));
-  const others = impliedImports(report.lab.tests);
+  const others = listImpliedImports(report.lab.tests);
   const habits = Object.entries({ [labAnswer]: report.answer, ...report.own?.texts }).flatMap(
-    ([cell, text]) => languageHints(text, { others }).map((hint) => ({ ...hint, cell })),
+    ([cell, text]) => findLanguageHints(text, { others }).map((hint) => ({ ...hint, cell })),
   );
   const remarks = [...habits, ...typeErrors].map(
     ({ cell, line, column, message }) => `${fileOf(cell, report)}:${line}:${column}  ${message}`,

@@ -1,4 +1,4 @@
-import { withoutComments, withoutLongText } from "@lightcone/notebook/patterns";
+import { maskComments, maskCommentsAndTemplates } from "@lightcone/notebook/patterns";
 
 /** A change of a text: `text` replaces `length` characters from `start` on. */
 export type Edit = { readonly start: number; readonly length: number; readonly text: string };
@@ -15,7 +15,7 @@ type Statement = {
 /** The imports with braces in a cell. It uses a pattern, so that it also works while the reader types. */
 function statementsOf(source: string): Statement[] {
   const form = /^[ \t]*import\s+(type\s+)?\{([^{}]*)\}\s*from\s*["']([^"']+)["']/gm;
-  const matches = [...withoutLongText(source).matchAll(form)];
+  const matches = [...maskCommentsAndTemplates(source).matchAll(form)];
   return matches.map(({ 0: whole, 1: type, 2: list = "", 3: module = "", index }) => {
     const at = index + whole.indexOf("{") + 1;
     return { isType: type !== undefined, names: source.slice(at, at + list.length), at, module };
@@ -25,7 +25,7 @@ function statementsOf(source: string): Statement[] {
 /** The local names that a cell already imports. */
 export function importedNames(source: string): ReadonlySet<string> {
   const locals = statementsOf(source).flatMap(({ names }) =>
-    withoutComments(names)
+    maskComments(names)
       .split(",")
       .map((name) => /[\w$]+\s*$/.exec(name)?.[0].trim() ?? ""),
   );
@@ -55,7 +55,7 @@ export function importEdit(source: string, { name, isType, module }: Importing):
   }
   const line = `import ${isType ? "type " : ""}{ ${name} } from "${module}";\n`;
   const anyImport = /^[ \t]*import\b[^"']*["'][^"'\n]*["'];?[^\n]*(?:\n|$)/gm;
-  const last = [...withoutLongText(source).matchAll(anyImport)].at(-1);
+  const last = [...maskCommentsAndTemplates(source).matchAll(anyImport)].at(-1);
   if (last === undefined) return { start: 0, length: 0, text: line };
   const end = last.index + last[0].length;
   return last[0].endsWith("\n")

@@ -1,4 +1,4 @@
-import { homeOf, mentionsRoot, rootModule } from "@lightcone/notebook/root-module";
+import { findSourceModule, mentionsRoot, rootModule } from "@lightcone/notebook/root-module";
 import type { Exported } from "../session/entry-points/entry-points.ts";
 import type { CellSource } from "../session/result.ts";
 import { importedNames } from "./import-edit.ts";
@@ -20,7 +20,7 @@ export function importables(exported: Exports, cells: readonly CellSource[], sou
     return names
       .filter((each) => !has.has(each.name))
       .map((each) =>
-        usesRoot && homeOf(each.name) === module
+        usesRoot && findSourceModule(each.name) === module
           ? { ...each, module: rootModule, rank: 0 }
           : { ...each, module, rank },
       );

@@ -1,5 +1,5 @@
 /** Moves a typed `}` left to the line that it closes. */
-import { tokens } from "@lightcone/notebook/patterns";
+import { tokenize } from "@lightcone/notebook/patterns";
 
 /**
  * The number of spaces before the cursor that an input should replace. An editor selects them just before the input,
@@ -18,7 +18,7 @@ const lastLineOf = (text: string): string => text.slice(text.lastIndexOf("\n") +
 
 /** The index of the `{` that a `}` after this text would close. Braces in strings, comments and regular expressions do not count. */
 function openBraceIn(before: string): number | undefined {
-  const code = tokens(`${before}}`)
+  const code = tokenize(`${before}}`)
     .map(({ kind, text }) => (kind === "plain" ? text : " ".repeat(text.length)))
     .join("");
   if (!code.endsWith("}")) return undefined;

@@ -1,8 +1,8 @@
 /** Leads from a handler to its code. This file needs the parser, so it is loaded on demand. */
 import { readSite } from "@lightcone/base";
 import type { Handler } from "@lightcone/diagrams/executions";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { nearestHandler } from "@lightcone/notebook/handlers";
+import { parseTestId } from "@lightcone/notebook/exercises";
+import { findNearestHandler } from "@lightcone/notebook/handlers";
 import type { Place } from "@lightcone/notebook/patterns";
 import type { CellSource } from "../session/result.ts";
 
@@ -31,11 +31,11 @@ export function jumpAmong(
 export function findHandler(cells: readonly CellSource[], own: string, handler: Handler): PlaceInCell | null {
   const site = handler[0] === "await" ? readSite(handler[1] ?? "") : null;
   if (site !== null) {
-    const isVisible = exerciseOfTest(site.cell) === null && cells.some(({ id }) => id === site.cell);
+    const isVisible = parseTestId(site.cell) === null && cells.some(({ id }) => id === site.cell);
     return isVisible ? { ...site, column: 1 } : null;
   }
-  const shown = cells.find(({ id }) => id === (exerciseOfTest(own) ?? own));
-  const found = shown && nearestHandler([...cells.filter((cell) => cell !== shown), shown], handler);
+  const shown = cells.find(({ id }) => id === (parseTestId(own) ?? own));
+  const found = shown && findNearestHandler([...cells.filter((cell) => cell !== shown), shown], handler);
   if (!found) return null;
   const text = cells.find(({ id }) => id === found.cell)!.source.split("\n")[found.line - 1] ?? "";
   return { cell: found.cell, line: found.line, column: text.search(/\S|$/) + 1 };

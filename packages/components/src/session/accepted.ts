@@ -1,4 +1,4 @@
-import { acceptedIn, hashOf } from "@lightcone/notebook/exercises";
+import { findAcceptedAnswer, hashText } from "@lightcone/notebook/exercises";
 import type { ExerciseData } from "./lesson.ts";
 import type { LessonState } from "./lesson-state.ts";
 
@@ -25,7 +25,7 @@ export const referencesOf = (exercises: readonly ExerciseData[]): References =>
           imports,
           forbids,
           ...(scene !== undefined && { scene }),
-          testHashes: [hashOf(test), ...testWordings],
+          testHashes: [hashText(test), ...testWordings],
           ...(gradedNote && { graded: { title, usedBy } }),
         },
       ],
@@ -35,7 +35,7 @@ export const referencesOf = (exercises: readonly ExerciseData[]): References =>
 /** The reader's answer if it passed the exercise's current test; null otherwise. */
 export function passedAnswer({ references, done }: LessonState, id: string): string | null {
   const reference = references[id];
-  return reference === undefined ? null : acceptedIn(done[id]?.receipt, ...reference.testHashes);
+  return reference === undefined ? null : findAcceptedAnswer(done[id]?.receipt, ...reference.testHashes);
 }
 
 /** The solution that other cells use: the reader's if it passed, else the reference. Undefined for an ordinary cell. */

@@ -1,7 +1,7 @@
 /** The jobs of a lesson or a notebook: a cell runs with the cells that it depends on. */
 import type { LessonCell } from "@lightcone/lessons";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { inputCell } from "@lightcone/notebook/inputs";
+import { parseTestId } from "@lightcone/notebook/exercises";
+import { createInputCell } from "@lightcone/notebook/inputs";
 import type { CellResult } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected, outsideScenery, withFirstChange } from "./blame.ts";
@@ -43,7 +43,7 @@ export function cellJobs(
         async perform(execute, notebook) {
           const { cells: chain, error, edits } = chainFor(notebook, sources, id);
           const endWith = (result: CellResult) => {
-            if (result.error === null || exerciseOfTest(id) !== null || isExpected(result.error, cell))
+            if (result.error === null || parseTestId(id) !== null || isExpected(result.error, cell))
               return { result, chain, edits };
             const visible = outsideScenery(asSeenBy(store.get(), id), cells, edits, result.error);
             return {
@@ -74,7 +74,7 @@ export function cellJobs(
           ...sourcesAsWritten(cells, asSeenBy(state, id)),
           ...(last?.phase === "ended" ? last.chain : []),
         ],
-        sharesWorker: exerciseOfTest(id) === null,
+        sharesWorker: parseTestId(id) === null,
         async perform(execute, notebook) {
           const cell = cellOf(id);
           const chain = cell && chainShown(notebook, cells, state, id);
@@ -83,7 +83,9 @@ export function cellJobs(
           if (missing !== null) return `${missing.message} ${missing.hint}`;
           const withValues = chain.map((source) => {
             const input = state.inputs[source.id];
-            return input && Object.hasOwn(values, input.name) ? inputCell(input, values[input.name]) : source;
+            return input && Object.hasOwn(values, input.name)
+              ? createInputCell(input, values[input.name])
+              : source;
           });
           return execute({ chain: withNodeMemory(state, withValues), seed: cell.seed, budget: cell.budget });
         },

@@ -1,7 +1,7 @@
 import type { LessonCell } from "@lightcone/lessons";
 import type * as notebook from "@lightcone/notebook";
-import { exerciseOfTest, judgingOrder } from "@lightcone/notebook/exercises";
-import { inputNameOf } from "@lightcone/notebook/inputs";
+import { parseTestId, orderForJudging } from "@lightcone/notebook/exercises";
+import { parseInputId } from "@lightcone/notebook/inputs";
 import type { CellError, CellSource } from "./result.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit, type SeenSource } from "./environment.ts";
 import { drawnRun, type LessonState } from "./lesson-state.ts";
@@ -29,12 +29,12 @@ export type Chain = {
  */
 export function chainFor(notebook: Notebook | WrittenOrder, seen: readonly SeenSource[], id: string): Chain {
   if ("ancestors" in notebook) return writtenChain(notebook, seen, id);
-  const exercise = exerciseOfTest(id);
+  const exercise = parseTestId(id);
   const edited = seen.filter(isChanged);
   const edits = exercise === null ? editsUsedBy(relate(notebook, seen), notebook, edited, id) : edited;
   const cells = seen.map((cell) => (edits.includes(cell) || cell.isGraded ? cell : withoutEdit(cell)));
   const related = relate(notebook, cells);
-  const ids = exercise === null ? related.chainOf(id) : judgingOrder(related.chainOf, exercise);
+  const ids = exercise === null ? related.getChain(id) : orderForJudging(related.getChain, exercise);
   const places = new Map(cells.map((cell, place) => [cell.id, place]));
   return {
     cells: ids.map((needed) => sourceAt(related, cells, places.get(needed)!)),
@@ -51,8 +51,13 @@ function writtenChain({ ancestors }: WrittenOrder, seen: readonly SeenSource[], 
 
 export const isChanged = ({ source, original = source }: SeenSource) => source !== original;
 
-function editsUsedBy(related: Related, { usedEdits }: Notebook, edited: readonly SeenSource[], id: string) {
-  const used = usedEdits(related, new Map(edited.map((cell) => [cell.id, cell.original!])), id);
+function editsUsedBy(
+  related: Related,
+  { findUsedEdits }: Notebook,
+  edited: readonly SeenSource[],
+  id: string,
+) {
+  const used = findUsedEdits(related, new Map(edited.map((cell) => [cell.id, cell.original!])), id);
   return edited.filter((cell) => cell.isOfScene || used.includes(cell.id));
 }
 
@@ -87,7 +92,7 @@ export type Need = {
   /** What the reader should know about the names in the cell. */
   readonly remarks: readonly Remark[];
 };
-export type Remark = Related["remarks"][number];
+export type Remark = Related["warnings"][number];
 
 function needOf(notebook: Notebook, seen: readonly SeenSource[], id: string): Need {
   const { cells, error, edits } = chainFor(notebook, seen, id);
@@ -96,39 +101,41 @@ function needOf(notebook: Notebook, seen: readonly SeenSource[], id: string): Ne
     error,
     usedEdits: idsOf(edits),
     unusedEdits: idsOf(seen.filter((cell) => isChanged(cell) && !edits.includes(cell))),
-    remarks: relate(notebook, seen).remarks.filter(({ cell }) => cell === id),
+    remarks: relate(notebook, seen).warnings.filter(({ cell }) => cell === id),
   };
 }
 
 const idsOf = (cells: readonly CellSource[]) => cells.map(({ id }) => id);
 
-type Related = ReturnType<Notebook["notebook"]>;
+type Related = ReturnType<Notebook["createNotebook"]>;
 
 /** The cells of one lesson use different edits, so several versions of it are in use at once. */
 let recent: readonly { readonly cells: readonly SeenSource[]; readonly related: Related }[] = [];
 const mostRecent = 8;
 
 /** How cells depend on one another. They are parsed again only if something other than input values changed. */
-function relate({ notebook }: Notebook, cells: readonly SeenSource[]): Related {
+function relate({ createNotebook }: Notebook, cells: readonly SeenSource[]): Related {
   const isSame = ({ id, source, original }: SeenSource, place: number) => {
     const now = cells[place]!;
     const isSameCode = now.source === source && now.original === original;
-    return now.id === id && (isSameCode || inputNameOf(id) !== null);
+    return now.id === id && (isSameCode || parseInputId(id) !== null);
   };
   const known = recent.find((each) => each.cells.length === cells.length && each.cells.every(isSame));
   if (known !== undefined) return known.related;
-  const related = notebook(cells);
+  const related = createNotebook(cells);
   recent = [{ cells, related }, ...recent].slice(0, mostRecent);
   return related;
 }
 
 /** For each cell, the cells that it depends on, directly or not. */
 export function ancestorsIn(
-  { notebook }: Notebook,
+  { createNotebook }: Notebook,
   cells: readonly SeenSource[],
 ): Record<string, readonly string[]> {
-  const related = notebook(cells);
-  return Object.fromEntries(cells.map(({ id }) => [id, related.chainOf(id).filter((other) => other !== id)]));
+  const related = createNotebook(cells);
+  return Object.fromEntries(
+    cells.map(({ id }) => [id, related.getChain(id).filter((other) => other !== id)]),
+  );
 }
 
 /**
@@ -156,7 +163,7 @@ export function chainShown(
   id: string,
 ): readonly CellSource[] | null {
   const run = drawnRun(state.cells[id]!.run);
-  const isTest = exerciseOfTest(id) !== null; // a test has no recorded output
+  const isTest = parseTestId(id) !== null; // a test has no recorded output
   if (isTest && run.phase !== "ended") return null;
   if (run.phase === "ended" && (isTest || drawnOutput(state, id).from === "run"))
     return run.chain.length > 0 ? run.chain : null;

@@ -1,5 +1,5 @@
 /** The inputs as running cells see them. These functions are not in `inputs.ts`, because a page loads that file first. */
-import { inputCell } from "@lightcone/notebook/inputs";
+import { createInputCell } from "@lightcone/notebook/inputs";
 import type { CellSource } from "./result.ts";
 import { acceptedSource } from "./accepted.ts";
 import { valueOf } from "./inputs.ts";
@@ -9,7 +9,7 @@ type Inputs = Pick<LessonState, "inputs" | "answers">;
 
 /** The inputs as cells, with their current values. */
 export const inputsNow = ({ inputs, answers }: Inputs): readonly CellSource[] =>
-  Object.entries(inputs).map(([id, input]) => inputCell(input, valueOf(input, answers[id])));
+  Object.entries(inputs).map(([id, input]) => createInputCell(input, valueOf(input, answers[id])));
 
 /** Whether an input has another value than in the lesson. */
 export function isInputChanged({ inputs, answers }: Inputs, id: string): boolean {
@@ -23,5 +23,5 @@ export function sourceNow(state: LessonState, id: string): string | undefined {
   const input = inputs[id];
   return input === undefined
     ? (acceptedSource(state, id) ?? cells[id]?.source)
-    : inputCell(input, valueOf(input, answers[id])).source;
+    : createInputCell(input, valueOf(input, answers[id])).source;
 }

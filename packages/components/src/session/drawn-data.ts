@@ -2,7 +2,7 @@
 import type { Plain } from "@lightcone/base";
 import { shownData } from "@lightcone/diagrams/shown-data";
 import type { LessonIR } from "@lightcone/lessons";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import type { CellResult, CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected } from "./blame.ts";
@@ -37,7 +37,7 @@ export function drawnData(
   recorded: CellResult | null,
 ): DrawnData {
   if (read.from === "inputs") {
-    const id = inputId(read.name);
+    const id = toInputId(read.name);
     const input = state?.inputs[id]; // an embed has only some inputs and cells
     const value = input ? valueOf(input, state!.answers[id]) : read.initial;
     return { data: { value: read.attribute === null ? String(value) : value }, lag: null };

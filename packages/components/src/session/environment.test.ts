@@ -1,4 +1,4 @@
-import { hashOf, testId } from "@lightcone/notebook/exercises";
+import { hashText, toTestId } from "@lightcone/notebook/exercises";
 import { describe, expect, test } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
 import type { CellSource } from "./result.ts";
@@ -39,10 +39,10 @@ const seen = (state: LessonState, id: string) =>
 const judged = (state: LessonState, data: unknown): LessonState =>
   reduce(state, {
     type: "ended",
-    cell: testId("double"),
-    chain: sourcesSeenBy(cells, state, testId("double")),
+    cell: toTestId("double"),
+    chain: sourcesSeenBy(cells, state, toTestId("double")),
     result: {
-      cell: testId("double"),
+      cell: toTestId("double"),
       outputs: [{ kind: "shown", caption: null, shown: { type: "judgment", data } }],
       error: null,
       events: 1,
@@ -102,10 +102,10 @@ describe("an answer that has passed", () => {
       exercise: "double",
       answer: mine,
       cells: [
-        { id: "given", hash: hashOf("const one = 1;") },
-        { id: "double", hash: hashOf(mine) },
-        { id: "double/test", hash: hashOf(exercise.test) },
-        { id: "later", hash: hashOf("double(one)") },
+        { id: "given", hash: hashText("const one = 1;") },
+        { id: "double", hash: hashText(mine) },
+        { id: "double/test", hash: hashText(exercise.test) },
+        { id: "later", hash: hashText("double(one)") },
       ],
       seed: 4,
       budget: 500,
@@ -131,7 +131,7 @@ describe("an answer that has passed", () => {
     const reworded = {
       ...exercise,
       test: "double(one) === 2 // twice",
-      testWordings: [hashOf(exercise.test)],
+      testWordings: [hashText(exercise.test)],
     };
     const references = referencesOf([reworded]);
     const { verdict: _, ...first } = receipt as Record<string, Json>;

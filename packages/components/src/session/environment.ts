@@ -1,6 +1,6 @@
 /** The sources that each cell sees. They differ while the reader solves exercises. All functions are pure. */
-import { environment, exerciseOfTest, withTest } from "@lightcone/notebook/exercises";
-import { inputCell } from "@lightcone/notebook/inputs";
+import { getVisibleSources, parseTestId, insertTest } from "@lightcone/notebook/exercises";
+import { createInputCell } from "@lightcone/notebook/inputs";
 import { acceptedSource } from "./accepted.ts";
 import { inputsNow } from "./current-inputs.ts";
 import { gradedAnswers } from "./graded.ts";
@@ -30,7 +30,7 @@ export function sourcesSeenBy(
   state: LessonState,
   id: string | null,
 ): readonly SeenSource[] {
-  const exercise = id === null ? null : exerciseOfTest(id);
+  const exercise = id === null ? null : parseTestId(id);
   if (exercise !== null) return judgedSources(cells, state, exercise);
   const view = asSeenBy(state, id ?? "");
   const pieces = withoutTests(cells).map(({ id: own, source }) => ({
@@ -39,7 +39,7 @@ export function sourcesSeenBy(
     accepted: id === null ? undefined : acceptedSource(view, own),
     original: view.references[own]?.solution ?? source,
   }));
-  const seen = environment(pieces, id ?? "").map((piece) => {
+  const seen = getVisibleSources(pieces, id ?? "").map((piece) => {
     const { graded, scene } = state.references[piece.id] ?? {};
     if (scene === id) return { ...piece, isOfScene: true };
     return graded ? { ...piece, isGraded: true } : piece;
@@ -57,7 +57,7 @@ export const sourcesAsWritten = (
   cells: readonly SeenSource[],
   { references, inputs }: Pick<LessonState, "references" | "inputs">,
 ): readonly SeenSource[] => [
-  ...Object.values(inputs).map((input) => inputCell(input)),
+  ...Object.values(inputs).map((input) => createInputCell(input)),
   ...withoutTests(cells).map(({ id, source }) => ({ id, source: references[id]?.solution ?? source })),
 ];
 
@@ -67,7 +67,7 @@ export const sourcesAsWritten = (
  */
 function judgedSources(cells: readonly SeenSource[], state: LessonState, exercise: string) {
   const answer = state.cells[exercise]!.source;
-  const { source: test } = cells.find(({ id }) => exerciseOfTest(id) === exercise)!;
+  const { source: test } = cells.find(({ id }) => parseTestId(id) === exercise)!;
   const uses = gradedAnswers(state, exercise);
   const sources = sourcesAsWritten(cells, state).map(({ id, source }) =>
     id === exercise
@@ -82,7 +82,7 @@ function judgedSources(cells: readonly SeenSource[], state: LessonState, exercis
         ? { id, source: uses[id]!, original: source }
         : { id, source },
   );
-  return withTest(sources, exercise, test);
+  return insertTest(sources, exercise, test);
 }
 
-const withoutTests = (cells: readonly SeenSource[]) => cells.filter(({ id }) => exerciseOfTest(id) === null);
+const withoutTests = (cells: readonly SeenSource[]) => cells.filter(({ id }) => parseTestId(id) === null);

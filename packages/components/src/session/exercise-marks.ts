@@ -1,5 +1,5 @@
 /** How the mark of an exercise follows its checks. */
-import { hashOf, testId } from "@lightcone/notebook/exercises";
+import { hashText, toTestId } from "@lightcone/notebook/exercises";
 import { cellJobs } from "./cell-jobs.ts";
 import { gradedAnswers, missingAnswer } from "./graded.ts";
 import { earnedReceipt } from "./judgment.ts";
@@ -14,7 +14,7 @@ import type { Store } from "./store.ts";
 export function createExerciseMarks(lesson: Lesson, store: Store, savedWork: SavedWork, parts: SessionParts) {
   const { slug, cells, inputs = [], exercises = [] } = lesson;
   // An answer may use any cell of its lesson. A needless change of this hash costs only one more check.
-  const checks = hashOf(
+  const checks = hashText(
     JSON.stringify([
       parts.libraryVersion,
       cells.map(({ source }) => source),
@@ -27,17 +27,17 @@ export function createExerciseMarks(lesson: Lesson, store: Store, savedWork: Sav
   function readOutcome(state: LessonState, id: string): RecheckOutcome {
     const receipt = earnedReceipt(lesson, state, id);
     if (receipt !== null) return { receipt };
-    const { run } = state.cells[testId(id)]!;
-    if (run.phase !== "ended" || missingAnswer(state, testId(id), run.chain) !== null) return "unjudged";
+    const { run } = state.cells[toTestId(id)]!;
+    if (run.phase !== "ended" || missingAnswer(state, toTestId(id), run.chain) !== null) return "unjudged";
     return hasJudged(run) ? "fails" : "unjudged";
   }
 
   async function judge(id: string, source: string, run: RunUnseen): Promise<RecheckOutcome> {
     const state = store.get();
     const answer = { ...state.cells[id]!, source };
-    const test = { ...state.cells[testId(id)]!, run: { phase: "none" as const } };
-    const before = { ...state, cells: { ...state.cells, [id]: answer, [testId(id)]: test } };
-    const after = await run(testId(id), before, (unseen) => cellJobs(cells, unseen, parts, lesson));
+    const test = { ...state.cells[toTestId(id)]!, run: { phase: "none" as const } };
+    const before = { ...state, cells: { ...state.cells, [id]: answer, [toTestId(id)]: test } };
+    const after = await run(toTestId(id), before, (unseen) => cellJobs(cells, unseen, parts, lesson));
     return readOutcome(after, id);
   }
 
@@ -56,7 +56,7 @@ export function createExerciseMarks(lesson: Lesson, store: Store, savedWork: Sav
         savedWork.complete(id, outcome.receipt, checks);
         return true;
       }
-      const { run } = state.cells[testId(id)]!;
+      const { run } = state.cells[toTestId(id)]!;
       const stale = findStaleCode(state, id, checks);
       const isOfMark =
         run.phase === "ended" && run.chain.some((cell) => cell.id === id && cell.source === stale);

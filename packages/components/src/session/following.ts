@@ -1,5 +1,5 @@
 /** Decides which cells of a lesson run by themselves, and learns from every run which code can be trusted with that. */
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import type { CellResult, CellSource } from "./result.ts";
 import { isLocked, passedAnswer } from "./accepted.ts";
 import { isExpected } from "./blame.ts";
@@ -135,7 +135,7 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
       ...jobs,
       run(id, isAutomatic) {
         const job = jobs.run(id);
-        if (job === null || exerciseOfTest(id) !== null) return job;
+        if (job === null || parseTestId(id) !== null) return job;
         const edits = editsSeenBy(store.get(), id);
         return {
           ...job,

@@ -1,5 +1,5 @@
 /** The page has no solution of a graded exercise, so other code runs only with the reader's passing answer. */
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import type { CellError, CellSource } from "./result.ts";
 import { passedAnswer } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";
@@ -19,7 +19,7 @@ export function missingAnswer(
   cell: string,
   chain: readonly CellSource[],
 ): CellError | null {
-  const own = exerciseOfTest(cell) ?? cell;
+  const own = parseTestId(cell) ?? cell;
   for (const { id, source } of chain) {
     const { graded, solution, scene } = state.references[id] ?? {};
     if (!graded || id === own || scene === cell || source !== solution) continue;

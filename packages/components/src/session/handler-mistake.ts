@@ -1,5 +1,5 @@
 /** Finds the handler that a run complains about: the error itself was thrown where the run was started. */
-import { spaces, withoutComments, placeOfHandler } from "@lightcone/notebook/patterns";
+import { toSpaces, maskComments, locateHandler } from "@lightcone/notebook/patterns";
 import type { CellResult, CellSource } from "./result.ts";
 
 /** The result, with the place of its error in the code of the handler. */
@@ -8,7 +8,7 @@ export function atHandler(result: CellResult, chain: readonly CellSource[]): Cel
   if (error?.detail?.code !== "bad-handler") return result;
   const { handler, protocol } = error.detail;
   for (const { id, source } of chain.toReversed()) {
-    const own = protocol === undefined ? source : protocolIn(withoutComments(source), protocol);
+    const own = protocol === undefined ? source : protocolIn(maskComments(source), protocol);
     if (own === null) continue;
     const [part = "", name] = handler.split(".");
     const paths =
@@ -16,7 +16,7 @@ export function atHandler(result: CellResult, chain: readonly CellSource[]): Cel
         ? [["onMessage", part], ["onTimer", part], ["onChoice", part], [part]]
         : [[part, name], [part]];
     for (const path of paths) {
-      const place = placeOfHandler(own, path);
+      const place = locateHandler(own, path);
       if (place !== null) return { ...result, error: { ...error, cell: id, ...place } };
     }
   }
@@ -30,7 +30,7 @@ function protocolIn(source: string, protocol: string): string | null {
   const start = Math.max(0, source.lastIndexOf("defineProtocol", name));
   const next = source.indexOf("defineProtocol", name);
   const end = next < 0 ? source.length : next;
-  return spaces(source.slice(0, start)) + source.slice(start, end) + spaces(source.slice(end));
+  return toSpaces(source.slice(0, start)) + source.slice(start, end) + toSpaces(source.slice(end));
 }
 
 const escaped = (text: string) => text.replaceAll(/[^\w\s]/g, "\\$&");

@@ -1,6 +1,6 @@
 import { cellMessages, translator } from "@lightcone/base";
 import type { LessonInput } from "@lightcone/lessons";
-import { type InputValue, inputId } from "@lightcone/notebook/inputs";
+import { type InputValue, toInputId } from "@lightcone/notebook/inputs";
 import { isCut, isEdit, readLog } from "./edit-log.ts";
 import type { Json } from "./saved-work/work.ts";
 
@@ -45,4 +45,4 @@ export function valueText(input: LessonInput, value: InputValue, t = translator(
 
 /** The inputs of a lesson by their cell ids. */
 export const inputsById = (inputs: readonly LessonInput[]): Readonly<Record<string, LessonInput>> =>
-  Object.fromEntries(inputs.map((input) => [inputId(input.name), input]));
+  Object.fromEntries(inputs.map((input) => [toInputId(input.name), input]));

@@ -1,6 +1,6 @@
 import { isObject } from "@lightcone/base";
 import { type Finding, readFinding } from "@lightcone/diagrams/findings";
-import { testId, hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
+import { toTestId, hashText, type Receipt2 } from "@lightcone/notebook/exercises";
 import type { CellResult, CellSource } from "./result.ts";
 import type { Json } from "./saved-work/work.ts";
 import { gradedAnswers } from "./graded.ts";
@@ -59,7 +59,7 @@ export function readJudgment(data: unknown): Judgment | null {
 /** The receipt for the last run of an exercise's test; null if the answer did not pass. */
 export function earnedReceipt(lesson: Lesson, state: LessonState, id: string): Json | null {
   const exercise = lesson.exercises?.find((one) => one.id === id);
-  const run = state.cells[testId(id)]?.run;
+  const run = state.cells[toTestId(id)]?.run;
   if (exercise === undefined || run?.phase !== "ended") return null;
   const judgment = judgmentIn(run.result);
   if (judgment === null || !judgment.passes) return null;
@@ -82,7 +82,7 @@ export const receiptOf = (
   lesson,
   exercise: id,
   answer: chain.find((cell) => cell.id === id)!.source,
-  cells: chain.map(({ id: cell, source }) => ({ id: cell, hash: hashOf(source) })),
+  cells: chain.map(({ id: cell, source }) => ({ id: cell, hash: hashText(source) })),
   seed,
   budget,
   packages,

@@ -1,5 +1,5 @@
-import { testId } from "@lightcone/notebook/exercises";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toTestId } from "@lightcone/notebook/exercises";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { cellJobs } from "./cell-jobs.ts";
 import { afterPause } from "./saved-work/page-life.ts";
 import { acceptedSource, referencesOf } from "./accepted.ts";
@@ -92,7 +92,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   }
 
   function followInput(input: string) {
-    follow(store.get().inputs[inputId(input)]?.cell);
+    follow(store.get().inputs[toInputId(input)]?.cell);
     if (store.get().ancestors === null) void relations.link().then(autoRun.wake);
   }
 
@@ -111,11 +111,11 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   /** Checks an answer together with its scene. An error that has ended the check would only appear there a second time. */
   function runCheck(exercise: string): Promise<void> {
     const scene = sceneOf(exercise);
-    if (scene === undefined) return runner.run(testId(exercise));
+    if (scene === undefined) return runner.run(toTestId(exercise));
     store.dispatch({ type: "switched", cell: scene, showsLesson: false });
     const isDue = ({ result, chain }: Ending) =>
       result.error === null && hasCurrentAnswer(store.get(), exercise, chain);
-    return runner.run(testId(exercise), { figure: { id: scene, isDue } });
+    return runner.run(toTestId(exercise), { figure: { id: scene, isDue } });
   }
 
   const rehearse = (cell: string) =>
@@ -125,7 +125,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
 
   /** Tells the verdict which runs its scene shows, and lets a game replay the reader's attack. */
   function illustrate(exercise: string, scene: string): void {
-    const test = testId(exercise);
+    const test = toTestId(exercise);
     if (store.get().cells[test]!.run.phase !== "ended") return; // a newer check has begun
     const isDrawn = scene in store.get().cells && currentCheck(store.get(), scene)?.result.error === null;
     const sceneRuns = isDrawn ? sceneRunsOf(store.get(), scene) : [];
@@ -213,12 +213,12 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       follow(cell);
     },
     setInput(input, value, options) {
-      savedWork.setInput(inputId(input), value, options);
+      savedWork.setInput(toInputId(input), value, options);
       followInput(input);
     },
-    isInputShown: (input) => savedWork.isInputShown(inputId(input)),
+    isInputShown: (input) => savedWork.isInputShown(toInputId(input)),
     restoreInput(input) {
-      savedWork.restoreInput(inputId(input));
+      savedWork.restoreInput(toInputId(input));
       followInput(input);
     },
     setBudget(cell, budget) {

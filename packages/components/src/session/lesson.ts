@@ -1,7 +1,7 @@
 /** A lesson as its page has it: cells, inputs, exercises and questions. */
 import type { Translation } from "@lightcone/base";
 import type { LessonCell, LessonExercise, LessonInput, LessonQuestion } from "@lightcone/lessons";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import type { FormerLesson } from "./saved-work/former-work.ts";
 
 export type Lesson = {
@@ -74,7 +74,7 @@ export type ExerciseData = Pick<
   /** Its address, if this page is an embed that does not show it. */
   readonly href?: string;
   readonly hintsHtml: readonly string[];
-  /** Feedback on known reasons for failure, which are written as `reasonsIn` returns them. */
+  /** Feedback on known reasons for failure, which are written as `listReasons` returns them. */
   readonly wrong: readonly { readonly reason: string; readonly feedbackHtml: string }[];
 };
 
@@ -103,6 +103,6 @@ export function withAnswers(
     .flatMap((cell) => {
       const exercise = answers.includes(cell) && exercises.find(({ id }) => id === cell.id);
       if (!exercise) return [cell];
-      return [cell, { ...cell, id: testId(cell.id), source: exercise.test }];
+      return [cell, { ...cell, id: toTestId(cell.id), source: exercise.test }];
     });
 }

@@ -173,7 +173,7 @@ test("a check gets a new worker, and its scene the shared one that has rehearsed
   for (const way of ["run", "rerun"]) {
     const send = page.sandbox[way];
     page.sandbox[way] = (request, options) => {
-      steps.push([way, request.chain.at(-1).id, options.keepsResident]);
+      steps.push([way, request.chain.at(-1).id, options.keepsWarmWorker]);
       return send(request);
     };
   }

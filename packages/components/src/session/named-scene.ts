@@ -1,5 +1,5 @@
 /** The scene that an exercise names. It runs the current answer, right or wrong. All functions are pure. */
-import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
+import { parseTestId, toTestId } from "@lightcone/notebook/exercises";
 import type { EndedRun, LessonState } from "./lesson-state.ts";
 import type { CellSource } from "./result.ts";
 
@@ -24,7 +24,7 @@ export const withNodeMemory = ({ references }: LessonState, chain: readonly Cell
 /** The last check of a scene's exercise, if it has judged the answer that is on the screen. */
 export function currentCheck(state: LessonState, scene: string): EndedRun | null {
   const exercise = exerciseOfScene(state, scene);
-  const run = exercise === undefined ? undefined : state.cells[testId(exercise)]?.run;
+  const run = exercise === undefined ? undefined : state.cells[toTestId(exercise)]?.run;
   if (exercise === undefined || run?.phase !== "ended") return null;
   return hasCurrentAnswer(state, exercise, run.chain) ? run : null;
 }
@@ -39,6 +39,6 @@ export const hasCurrentAnswer = (
 /** Whether a scene is the next cell after its exercise. There may be text between them. */
 export function followsItsExercise(state: LessonState, cells: readonly CellSource[], scene: string): boolean {
   const before = cells[cells.findIndex(({ id }) => id === scene) - 1];
-  const exercise = before && exerciseOfTest(before.id);
+  const exercise = before && parseTestId(before.id);
   return typeof exercise === "string" && state.references[exercise]?.scene === scene;
 }

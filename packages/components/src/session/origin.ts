@@ -1,6 +1,6 @@
 /** Whose code the output of a lesson's cell shows. All functions are pure. */
 import type { LessonCell } from "@lightcone/lessons";
-import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
+import { parseTestId, toTestId } from "@lightcone/notebook/exercises";
 import { isLocked } from "./accepted.ts";
 import { handlerErrorsIn, handlerMistakes, isExpected, mistakeIn, type Mistake } from "./blame.ts";
 import type { Lesson } from "./lesson.ts";
@@ -90,7 +90,7 @@ export const isBehindRun = (state: LessonState, id: string, origin: Origin | nul
 export function isBehindAnswer(state: LessonState, scene: string): boolean {
   const exercise = exerciseOfScene(state, scene);
   if (exercise === undefined || !drawnOutput(state, scene).changed.includes(exercise)) return false;
-  return !state.cells[exercise]!.editing || state.cells[testId(exercise)]?.run.phase === "running";
+  return !state.cells[exercise]!.editing || state.cells[toTestId(exercise)]?.run.phase === "running";
 }
 
 /** The run of a cell, if it has failed because of the code that is on the screen. */
@@ -111,7 +111,7 @@ export function figureBrokenBy(
   return cells.find((cell) => {
     if (hasHandlerMistake(state, cell.id, id)) return true;
     const { edits, result } = runSetAside(state, cell.id) ?? failedRun(state, cell.id) ?? {};
-    if (!edits || !result?.error || isExpected(result.error, cell) || exerciseOfTest(cell.id) !== null)
+    if (!edits || !result?.error || isExpected(result.error, cell) || parseTestId(cell.id) !== null)
       return false;
     return mistakeIn(state, edits, result.error).cell === id;
   })?.id;

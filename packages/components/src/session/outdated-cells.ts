@@ -1,7 +1,7 @@
 /** The cells that run again when an input changes. All functions are pure. */
 import type { LessonCell } from "@lightcone/lessons";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { inputNameOf } from "@lightcone/notebook/inputs";
+import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseInputId } from "@lightcone/notebook/inputs";
 import { isInputChanged } from "./current-inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
 import { inputsShownBy, isAsWritten, shownOutput, sourceIn, viewOf } from "./shown-output.ts";
@@ -12,13 +12,13 @@ import { inputsShownBy, isAsWritten, shownOutput, sourceIn, viewOf } from "./sho
  */
 export const outdatedCells = (state: LessonState): string[] =>
   Object.entries(state.cells).flatMap(([id, { run }]) => {
-    if (run.phase !== "ended" || exerciseOfTest(id) !== null) return [];
+    if (run.phase !== "ended" || parseTestId(id) !== null) return [];
     const view = viewOf(state, id);
     const old = run.chain.filter((ran) => {
       const now = ran.id === id ? state.cells[id]!.source : sourceIn(view, ran.id);
       return now !== ran.source;
     });
-    const isInput = (ran: { readonly id: string }) => inputNameOf(ran.id) !== null;
+    const isInput = (ran: { readonly id: string }) => parseInputId(ran.id) !== null;
     if (old.length > 0 && old.every(isInput)) return [id];
     const isLessons = run.chain.every((ran) => isInput(ran) || isAsWritten(view.seen, ran.id));
     return isLessons && !shownOutput(state, id).isCurrent ? [id] : [];

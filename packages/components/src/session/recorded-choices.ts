@@ -1,5 +1,5 @@
 /** Answers a changed input with an output that was recorded in advance, so that nothing has to run. */
-import { inputId, inputNameOf, type InputValue } from "@lightcone/notebook/inputs";
+import { toInputId, parseInputId, type InputValue } from "@lightcone/notebook/inputs";
 import type { CellResult, CellSource } from "./result.ts";
 import { sourcesAsWritten } from "./environment.ts";
 import { valueOf } from "./inputs.ts";
@@ -34,13 +34,13 @@ export function recordedEnding(
   const written = new Map(sourcesAsWritten(cells, view.seen).map((cell) => [cell.id, cell.source]));
   const chain = ids.map((each) => ({ id: each, source: sourceIn(view, each)! }));
   const isAsWritten = chain.every(
-    (cell) => inputNameOf(cell.id) !== null || cell.source === written.get(cell.id),
+    (cell) => parseInputId(cell.id) !== null || cell.source === written.get(cell.id),
   );
   return isAsWritten ? { result: choice.result, chain } : null;
 }
 
 const areCurrent = (values: RecordedChoice["inputs"], { inputs, answers }: LessonState) =>
   Object.entries(values).every(([name, value]) => {
-    const input = inputs[inputId(name)];
-    return input !== undefined && valueOf(input, answers[inputId(name)]) === value;
+    const input = inputs[toInputId(name)];
+    return input !== undefined && valueOf(input, answers[toInputId(name)]) === value;
   });

@@ -1,4 +1,4 @@
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { expect, test, vi } from "vitest";
 import { inputCells, inputs } from "../../test/examples/inputs.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";
@@ -79,7 +79,7 @@ test("a check, and a question about its result, never use the worker of rehearsa
   const ask = { shown: 0, question: null };
   session.check("one");
   await calm();
-  await session.ask(testId("one"), ask);
+  await session.ask(toTestId("one"), ask);
   expect([run.mock.calls.length, rerun.mock.calls.length]).toEqual([2, 0]);
   await session.ask("told", ask);
   expect([run.mock.calls.length, rerun.mock.calls.length]).toEqual([2, 1]);

@@ -1,5 +1,5 @@
 /** The forecasts that warm the sandbox for a cell before the reader asks for anything. */
-import { inputNameOf } from "@lightcone/notebook/inputs";
+import { parseInputId } from "@lightcone/notebook/inputs";
 import type { Forecast } from "@lightcone/sandbox";
 import type { CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";
@@ -29,7 +29,7 @@ export async function rehearsalOf(
   const written = new Map(sourcesAsWritten(cells, asSeenBy(state, id)).map((cell) => [cell.id, cell.source]));
   const { cells: chain, error } = chainFor(notebook, sourcesSeenBy(cells, state, id), id);
   const isAuthors = (cell: CellSource) =>
-    inputNameOf(cell.id) !== null || cell.source === written.get(cell.id);
+    parseInputId(cell.id) !== null || cell.source === written.get(cell.id);
   if (error !== null || !chain.every(isAuthors)) return null;
   const { seed, budget } = cells.find((cell) => cell.id === id)!;
   return { rehearsal: { chain: withNodeMemory(state, chain), seed, budget } };

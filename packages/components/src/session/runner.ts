@@ -1,5 +1,5 @@
 /** Runs jobs in one sandbox, one at a time, and reports them to the store. The session says what a job is. */
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import type { Setting } from "@lightcone/notebook/input-values";
 import type { EntryPointCode, Forecast, Sandbox } from "@lightcone/sandbox";
 import type { CellError, CellResult, CellSource, RunRequest, Shown } from "./result.ts";
@@ -186,7 +186,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     job: RunJob<Tools>,
     way: "run" | "rerun",
     signal: AbortSignal,
-    keepsResident = false,
+    keepsWarmWorker = false,
   ): Promise<Ending> {
     const loaded = await loadUnless(signal, job.sources);
     if (signal.aborted) return { result: stoppedResult(id), chain: job.own };
@@ -198,7 +198,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
         if (!signal.aborted) store.dispatch({ type: "progressed", cell: id, ...news });
       });
       const seeded = { ...request, ...seeds.forRun(id) };
-      const options = { ...progress, ...limits.of(request), ...(keepsResident && { keepsResident }) };
+      const options = { ...progress, ...limits.of(request), ...(keepsWarmWorker && { keepsWarmWorker }) };
       const result = await send(id, signal, () => sandbox[way](seeded, options, entryPoints));
       limits.learn(request, result);
       progress.end();
@@ -225,7 +225,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const [ahead] = queue.pending();
     if (ahead !== undefined) store.dispatch({ type: "started", cell: id, waitsFor: ahead.id });
     // A check always shows its start, because nothing else may change if the verdict stays the same.
-    const isCheck = exerciseOfTest(id) !== null;
+    const isCheck = parseTestId(id) !== null;
     return queue.add({ id, kind: "run" }, async (signal) => {
       const attempt = (way: "run" | "rerun") => {
         const delayMs = isOneOfMany && way === "rerun" ? untilNextDrawing() : isCheck ? 0 : shortRunMs;

@@ -2,7 +2,7 @@
  * Which output a cell shows, and whether it belongs to the code on the screen. The code of a cell is its own text, the
  * code that it uses from other cells, and the values of the inputs. All functions are pure.
  */
-import { inputNameOf } from "@lightcone/notebook/inputs";
+import { parseInputId } from "@lightcone/notebook/inputs";
 import type { CellError, CellSource } from "./result.ts";
 import { isEdited } from "./saved-work/cell-work.ts";
 import { acceptedSource } from "./accepted.ts";
@@ -36,7 +36,7 @@ export const drawnOutput = (state: LessonState, id: string): ShownOutput =>
 
 /** The ids of the cells whose code has changed since an output of the cell `id`. */
 export const changedCode = ({ isOwnChanged, changed }: ShownOutput, id: string): string[] => [
-  ...new Set([...(isOwnChanged ? [id] : []), ...changed.filter((other) => inputNameOf(other) === null)]),
+  ...new Set([...(isOwnChanged ? [id] : []), ...changed.filter((other) => parseInputId(other) === null)]),
 ];
 
 export const isBehindCode = (state: LessonState, id: string): boolean =>

@@ -1,4 +1,4 @@
-import { languageHints } from "@lightcone/notebook/habits";
+import { findLanguageHints } from "@lightcone/notebook/habits";
 import { expect, test } from "vitest";
 import { withCallers } from "./with-callers.ts";
 
@@ -11,7 +11,7 @@ const cells = [
 test("nobody is told to remove async from a cell whose functions a service runs", () => {
   function hintsWith(ancestors) {
     const chain = withCallers({ cells, ancestors, silentCells: ["pay", "shop"] }, [cells[0]]);
-    return languageHints(cells[0].source, {
+    return findLanguageHints(cells[0].source, {
       others: chain.slice(0, -1).map(({ source }) => source),
       start: "",
     });

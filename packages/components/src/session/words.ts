@@ -1,6 +1,6 @@
 import { isEnglish, type MessageArguments, cellMessages, translator, type Translator } from "@lightcone/base";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { inputNameOf } from "@lightcone/notebook/inputs";
+import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseInputId } from "@lightcone/notebook/inputs";
 import type { CellError, CellResult } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";
@@ -60,7 +60,7 @@ export function statusOf(
 }
 
 const changeName = ({ inputs }: LessonState, id: string, t: Words) =>
-  inputNameOf(id) === null ? mention(id) : t("quoted", { title: inputs[id]?.label ?? inputNameOf(id)! });
+  parseInputId(id) === null ? mention(id) : t("quoted", { title: inputs[id]?.label ?? parseInputId(id)! });
 
 /**
  * Says that the output under a cell belongs to other code than the one on the screen; null if it does not. A cell runs
@@ -70,7 +70,7 @@ export function oldOutputMessage(state: LessonState, id: string) {
   const { from, isCurrent, isOwnChanged, changed } = shownOutput(state, id);
   if (isCurrent || state.cells[id]!.run.phase === "running") return null;
   if (isLocked(state, id)) return "outputLocked";
-  if (!isOwnChanged && changed.every((each) => inputNameOf(each) !== null)) return null;
+  if (!isOwnChanged && changed.every((each) => parseInputId(each) !== null)) return null;
   return from === "run" ? "outputOfEarlierCode" : "outputOfLesson";
 }
 
@@ -94,7 +94,7 @@ export const runningText = (
   t: Words,
 ): Phrase => {
   if (waitsFor !== undefined)
-    return phrase(t, "waiting", { cell: mention(exerciseOfTest(waitsFor) ?? waitsFor) });
+    return phrase(t, "waiting", { cell: mention(parseTestId(waitsFor) ?? waitsFor) });
   if (status !== null) return { text: `running: ${status}…` }; // checkers report their progress in English
   return events === 0 ? phrase(t, "running") : phrase(t, "runningEvents", { count: { grouped: events } });
 };

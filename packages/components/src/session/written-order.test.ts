@@ -4,7 +4,10 @@ import { inputCells, inputs } from "../../test/examples/inputs.ts";
 import { openLesson } from "../../test/open-lesson.ts";
 import { ancestorsIn } from "./chain.ts";
 
-const ancestors = ancestorsIn(notebook, [...inputs.map((input) => notebook.inputCell(input)), ...inputCells]);
+const ancestors = ancestorsIn(notebook, [
+  ...inputs.map((input) => notebook.createInputCell(input)),
+  ...inputCells,
+]);
 
 async function open(fitsTogether: boolean) {
   const load = vi.fn(async () => notebook);

@@ -1,5 +1,5 @@
 /** A lesson's page knows the order of the author's cells, so a reader who changes no code never needs the parser. */
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import { isChanged, type Notebook, type WrittenOrder } from "./chain.ts";
 import type { SeenSource } from "./environment.ts";
 import type { Lesson } from "./lesson.ts";
@@ -11,7 +11,7 @@ export function writtenOrderOf(
   sources: readonly SeenSource[],
 ): WrittenOrder | null {
   if (ancestors === undefined || fitsTogether !== true) return null;
-  return sources.some((cell) => isChanged(cell) || exerciseOfTest(cell.id) !== null) ? null : { ancestors };
+  return sources.some((cell) => isChanged(cell) || parseTestId(cell.id) !== null) ? null : { ancestors };
 }
 
 /** Loads the parser, which remembers the cells that it has parsed. One task for all cells would block the page. */

@@ -1,5 +1,5 @@
 /** A lesson with a story and a game that exercises name, and a game with an older second round. */
-import { inputCell } from "@lightcone/notebook/inputs";
+import { createInputCell } from "@lightcone/notebook/inputs";
 import { cellOf } from "./lesson.ts";
 
 export const answerWith = (copies: number | string, name = "copies") => `const ${name} = () => ${copies};`;
@@ -96,7 +96,7 @@ judgeScene(simulate({ ...courier(copies), picture: { ${checks} } }, { nodes: 2, 
 
 /** The chains from which the scenes are recorded. */
 export const recordedChains = Object.entries(scenes).map(([id, source]) => [
-  inputCell(delay),
+  createInputCell(delay),
   { id: "network", source: network },
   { id: "spares", source: answerWith(1, "spares") },
   ...repairs.exercises.map((exercise) => ({ id: exercise.id, source: exercise.start })),

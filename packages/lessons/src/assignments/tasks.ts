@@ -1,5 +1,5 @@
 import { siteMessages, type Translation, translator } from "@lightcone/base";
-import { labAnswer, labSlug, type DrillTerms } from "@lightcone/notebook/exercises";
+import { labAnswer, toLabSlug, type DrillTerms } from "@lightcone/notebook/exercises";
 import type { Assignment, LessonDrill, LessonExercise, LessonIR } from "../model/ir.ts";
 import type { Lab, LabStage } from "../labs/types.ts";
 
@@ -40,7 +40,7 @@ export const tasksOf = (
     const title = stage
       ? t("assignedStage", { lab: lab.title, number: stage.number, title: stage.title })
       : lab.title;
-    const answer = { lesson: labSlug(lab.name), exercise: labAnswer };
+    const answer = { lesson: toLabSlug(lab.name), exercise: labAnswer };
     return [{ name, title, points, answer, lab, stages: stage ? [stage] : lab.stages }];
   }),
   ...Object.entries(assignment.drills ?? {}).flatMap(([name, terms]) => {

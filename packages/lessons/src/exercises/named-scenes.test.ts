@@ -1,4 +1,4 @@
-import { answerRequest, notebook } from "@lightcone/notebook";
+import { createAnswerRequest, createNotebook } from "@lightcone/notebook";
 import { expect, test } from "vitest";
 import { parseLesson } from "../lesson/parse-lesson.ts";
 import { ancestorsOf, exerciseTest, piecesOf } from "../model/lesson-code.ts";
@@ -46,12 +46,12 @@ test("the scene depends on what the starter needs, and does not wait for an acce
 test("an answer keeps the names of the scene and of its globals to itself", () => {
   const { lesson, exercise } = election();
   const answer = "const vote = 1, voters = 0, run = 0;";
-  const { chain } = answerRequest(piecesOf(lesson), exerciseTest(exercise), answer);
+  const { chain } = createAnswerRequest(piecesOf(lesson), exerciseTest(exercise), answer);
   expect(chain).toEqual([
     { id: "vote", source: answer, privateNames: ["voters", "run"], isNodeMemory: true },
     { id: "vote/test", source: exercise.test.text },
   ]);
-  expect(notebook(chain).problems).toEqual([]);
+  expect(createNotebook(chain).problems).toEqual([]);
 });
 
 test("in a notebook, the scene runs the starter", () => {

@@ -1,5 +1,5 @@
 /** Joins exercises with the scenes that they name. */
-import { notebook, parseCell } from "@lightcone/notebook";
+import { createNotebook, parseCell } from "@lightcone/notebook";
 import { didYouMean, typosBetween } from "../diagnostics/nearest.ts";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
@@ -69,10 +69,10 @@ function problemsWithNames(exercise: LessonExercise, code: LessonCode): LessonPr
   const { file, cells, exercises } = code;
   if (scene === undefined) return [];
   const pieces = [...cells, ...exercises.map((each) => ({ id: each.id, source: each.solution.text }))];
-  const related = notebook(pieces);
+  const related = createNotebook(pieces);
   // Such code has its own problems, and its dependencies are unknown.
   if (related.problems.length > 0) return [];
-  const chain = related.chainOf(scene);
+  const chain = related.getChain(scene);
   const users = cells
     .filter((cell) => chain.includes(cell.id))
     .map(({ source, position }) => ({ file, text: source, firstLine: position.line }));

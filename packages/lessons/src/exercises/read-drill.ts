@@ -1,5 +1,5 @@
-import { codeOnly } from "@lightcone/notebook";
-import { hashOf } from "@lightcone/notebook/exercises";
+import { maskCommentsAndLiterals } from "@lightcone/notebook";
+import { hashText } from "@lightcone/notebook/exercises";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import type { ExerciseFiles } from "../model/exercises.ts";
 import { drillSchema, readBySchema } from "./schemas.ts";
@@ -36,7 +36,7 @@ export function readDrill(
       `${didYouMean(path, Object.keys(lesson.files))}Put the file beside the lesson. \`lightcone new drill\` writes a start.`,
     );
   const file = lesson.file.replace(/[^/]+$/, path);
-  const exportAt = codeOnly(source).search(defaultExport);
+  const exportAt = maskCommentsAndLiterals(source).search(defaultExport);
   const firstAt = source.search(defaultExport);
   if (exportAt === -1 || firstAt === -1)
     return refuse("this file exports no drill", "Begin a line with `export default defineDrill(`.", {
@@ -51,7 +51,7 @@ export function readDrill(
       { file, line: source.slice(0, firstAt).split("\n").length, column: 1 },
     );
   return {
-    drill: { id, title, file, source, hash: hashOf(source.trim()), section, position: { line, column } },
+    drill: { id, title, file, source, hash: hashText(source.trim()), section, position: { line, column } },
     problems,
   };
 }

@@ -1,4 +1,4 @@
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import { codeBlocksOf } from "../components/read-imports.ts";
 import { readDrill } from "./read-drill.ts";
@@ -164,9 +164,9 @@ function usersOf(
       source: (one === unsolved ? one.start : one.solution).text,
       position: one.position,
     }));
-    return notebook([...cells, ...answers].sort((a, b) => a.position.line - b.position.line)).dependentsOf(
-      id,
-    );
+    return createNotebook(
+      [...cells, ...answers].sort((a, b) => a.position.line - b.position.line),
+    ).getDependents(id);
   };
   const users = new Set(findUsers());
   // A scene is recorded with the starter of its exercise, which may use more than the solution does.

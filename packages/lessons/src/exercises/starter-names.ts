@@ -1,5 +1,5 @@
 /** A starter takes the place of the solution in a graded exercise and in a named scene, so its names must fit the lesson. */
-import { notebook, parseCell } from "@lightcone/notebook";
+import { createNotebook, parseCell } from "@lightcone/notebook";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
 
@@ -16,7 +16,7 @@ export function clashesOfStarter(
     id: one.id,
     source: (one.isGraded ? one.start : one.solution).text,
   }));
-  return notebook([...cells, ...answers, { id, source: start.text }])
+  return createNotebook([...cells, ...answers, { id, source: start.text }])
     .problems.filter(({ cell }) => cell === id)
     .map(({ line, column, message, hint }) => ({
       file: start.file,

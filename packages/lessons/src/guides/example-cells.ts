@@ -1,5 +1,5 @@
 /** The `ts` examples of a guide are the cells of its page. */
-import { codeOnly, notebook, parseCell } from "@lightcone/notebook";
+import { maskCommentsAndLiterals, createNotebook, parseCell } from "@lightcone/notebook";
 import { slugOf } from "../text/headings.ts";
 import { textOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";
@@ -53,7 +53,7 @@ function cellReader(canImport: CanImport) {
     const base = section.replace(/^[\d-]+(?=[a-z])/, "").replace(/[^a-z\d]+/g, "-");
     let id = base;
     for (let copy = 2; cells.some((cell) => cell.id === id); copy++) id = `${base}-${copy}`;
-    if (notebook([...cells, { id, source }]).problems.length > 0) {
+    if (createNotebook([...cells, { id, source }]).problems.length > 0) {
       // An earlier cell has one of its names. In a block they are private, so no example can continue this one.
       const end = source.length - code.length + (imports.at(-1)?.end ?? 0);
       const block = `{\n${source
@@ -61,7 +61,7 @@ function cellReader(canImport: CanImport) {
         .trim()
         .replace(/^(?=.)/gm, "  ")}\n}`;
       const cell = { id, source: `${source.slice(0, end)}\n\n${block}`.trim() };
-      if (!codeOnly(code).includes("console.log(")) return null; // a block has no value to show
+      if (!maskCommentsAndLiterals(code).includes("console.log(")) return null; // a block has no value to show
       cells.push(cell);
       return cell;
     }

@@ -1,4 +1,4 @@
-import { filesNeededBy, readModule, type FileProblem } from "@lightcone/notebook/labs";
+import { collectFiles, readModule, type FileProblem } from "@lightcone/notebook/labs";
 import type { CourseFolder } from "../files/course-folder.ts";
 import { readTexts } from "../files/course-texts.ts";
 import { asideWarnings, hintProblems } from "../exercises/hint-problems.ts";
@@ -163,7 +163,7 @@ function readCode(
   const checks = stages.map(({ path }) => `${path}/checks.ts`);
   const supplied = Object.keys(files).filter((path) => /^supplied\/.*(?<!\.test)\.ts$/.test(path));
   const importable = Object.entries(files).filter(([path]) => !isAnswer(path));
-  const modules = filesNeededBy([...supplied, ...checks], Object.fromEntries(importable));
+  const modules = collectFiles([...supplied, ...checks], Object.fromEntries(importable));
   if ("message" in modules) return modules;
   const empty = checks.find((path) => !modules.get(path)!.exports.includes("checks"));
   if (empty !== undefined)

@@ -1,5 +1,5 @@
 /** Finds the attributes of elements and cells that have no effect. */
-import { codeOnly, withoutComments } from "@lightcone/notebook";
+import { maskCommentsAndLiterals, maskComments } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import type { ExerciseFiles } from "../model/exercises.ts";
 import { defaults } from "../text/cell-attributes.ts";
@@ -57,7 +57,7 @@ function inQuestions({ tree, questions, file }: LessonIR): IneffectiveSetting[] 
 
 /** The first test saves reading the tokens of most sources. */
 const mentions = (sources: readonly string[], word: RegExp) =>
-  sources.some((source) => word.test(source) && word.test(codeOnly(source)));
+  sources.some((source) => word.test(source) && word.test(maskCommentsAndLiterals(source)));
 
 const unreadInputs = ({ inputs, components }: LessonIR, sources: readonly string[]): IneffectiveSetting[] =>
   inputs
@@ -73,7 +73,7 @@ const unreadInputs = ({ inputs, components }: LessonIR, sources: readonly string
 function unusedSeeds({ cells }: LessonIR, sources: readonly string[]): IneffectiveSetting[] {
   const seeded = cells.filter(({ seed }) => seed !== defaults.seed);
   if (seeded.length === 0 || mentions(sources, /\brandom\b/)) return [];
-  const importsOwnCode = sources.some((source) => /\bfrom\s*["'](?!lightcone)/.test(withoutComments(source)));
+  const importsOwnCode = sources.some((source) => /\bfrom\s*["'](?!lightcone)/.test(maskComments(source)));
   if (importsOwnCode) return []; // it may draw numbers too
   return seeded.map(({ seed, position }) => ({
     at: { line: position.line - 1, column: 1 },

@@ -1,4 +1,4 @@
-import { inputCell, notebook, type ExerciseTest, type PublishedCode } from "@lightcone/notebook";
+import { createInputCell, createNotebook, type ExerciseTest, type PublishedCode } from "@lightcone/notebook";
 import type { Piece } from "@lightcone/notebook/exercises";
 import type { LessonExercise, LessonIR } from "./ir.ts";
 
@@ -9,7 +9,7 @@ export function piecesOf(
 ): Piece[] {
   const answers = exercises.map((exercise) => ({ ...exercise, source: solutionOf(exercise) }));
   const inText = [...cells, ...answers].sort((a, b) => a.position.line - b.position.line);
-  return [...inputs.map((input) => inputCell(input)), ...inText.map(toPiece)];
+  return [...inputs.map((input) => createInputCell(input)), ...inText.map(toPiece)];
 }
 
 const toPiece = ({ id, source, scene }: Piece): Piece => ({ id, source, ...(scene && { scene }) });
@@ -33,10 +33,10 @@ export function ancestorsOf(
   lesson: Pick<LessonIR, "inputs" | "cells" | "exercises">,
   solutionOf?: (exercise: LessonExercise) => string,
 ): Readonly<Record<string, readonly string[]>> {
-  const shared = notebook(piecesOf(lesson, solutionOf));
+  const shared = createNotebook(piecesOf(lesson, solutionOf));
   function chainOf(id: string) {
     const run = lessonRunBy(lesson, id);
-    return (run === lesson ? shared : notebook(piecesOf(run, solutionOf))).chainOf(id);
+    return (run === lesson ? shared : createNotebook(piecesOf(run, solutionOf))).getChain(id);
   }
   const ids = [...lesson.cells, ...lesson.exercises].map(({ id }) => id);
   return Object.fromEntries(ids.map((id) => [id, chainOf(id).filter((other) => other !== id)]));
@@ -45,7 +45,7 @@ export function ancestorsOf(
 /** What a page needs to run the author's cells without a parser. */
 export const orderOfCells = (lesson: LessonIR) => ({
   ancestors: ancestorsOf(lesson, publishedSolution),
-  fitsTogether: notebook(piecesOf(lesson, publishedSolution)).problems.length === 0,
+  fitsTogether: createNotebook(piecesOf(lesson, publishedSolution)).problems.length === 0,
 });
 
 export const publishedCode = (lesson: LessonIR): PublishedCode => ({

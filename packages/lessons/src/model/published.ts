@@ -1,5 +1,5 @@
 /** Decides which outputs, repairs and modules a site may publish. A build and the visitors of `dev` get the same answers. */
-import { withoutComments } from "@lightcone/notebook";
+import { maskComments } from "@lightcone/notebook";
 import { isCourseModule } from "@lightcone/notebook/module-names";
 import type { LessonIR } from "./ir.ts";
 import { publishedSolution } from "./lesson-code.ts";
@@ -44,7 +44,7 @@ const commentInText = /<!--[^]*?-->|\/\*[^]*?\*\//g;
 /** The course's own modules that these parts import, such as `course/ring`. */
 export function findCourseImports({ code, texts, allowed }: PublishedParts): string[] {
   const matches = [
-    ...code.flatMap((source) => [...withoutComments(source).matchAll(importInCode)]),
+    ...code.flatMap((source) => [...maskComments(source).matchAll(importInCode)]),
     ...texts.flatMap((text) => [...text.replace(commentInText, "").matchAll(importInText)]),
   ];
   const permitted = allowed.map((permit) => permit.split(":")[0]!.trim()); // names may follow the module

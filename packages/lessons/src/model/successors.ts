@@ -1,7 +1,7 @@
 /** Where the parts of a renamed or split lesson are today. All functions are pure. */
 import { escapeId } from "@lightcone/base";
 import { parseCell } from "@lightcone/notebook";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { findSuccessors, textsOf } from "./contents.ts";
 import type { Course, LessonCell, LessonIR } from "./ir.ts";
 
@@ -199,5 +199,5 @@ function namesIn({ source }: LessonCell): string[] {
 
 const partIds = ({ cells, exercises, questions, inputs, drills = [] }: Parts) => ({
   edits: [...cells, ...exercises].map(({ id }) => id),
-  answers: [...[...questions, ...drills].map(({ id }) => id), ...inputs.map(({ name }) => inputId(name))],
+  answers: [...[...questions, ...drills].map(({ id }) => id), ...inputs.map(({ name }) => toInputId(name))],
 });

@@ -1,4 +1,4 @@
-import { inputCell, inputId, notebook } from "@lightcone/notebook";
+import { createInputCell, toInputId, createNotebook } from "@lightcone/notebook";
 import { placeInputs } from "../text/input-places.ts";
 import type { LessonCell, LessonInput } from "../model/ir.ts";
 import type { NotebookDocument } from "./types.ts";
@@ -19,14 +19,14 @@ export function lessonOf({ blocks }: NotebookDocument): { cells: LessonCell[]; i
 
 /** A notebook with one cell and the cells and inputs that it needs, in their order. An unknown id throws. */
 export function withDependencies({ title, blocks }: NotebookDocument, cellId: string): NotebookDocument {
-  const inputs = blocks.flatMap((block) => (block.kind === "input" ? [inputCell(block.input)] : []));
+  const inputs = blocks.flatMap((block) => (block.kind === "input" ? [createInputCell(block.input)] : []));
   const cells = blocks.filter((block) => block.kind === "code");
-  const needed = new Set(notebook([...inputs, ...cells]).chainOf(cellId));
+  const needed = new Set(createNotebook([...inputs, ...cells]).getChain(cellId));
   return {
     title,
     blocks: blocks.filter(
       (block) =>
-        block.kind !== "text" && needed.has(block.kind === "code" ? block.id : inputId(block.input.name)),
+        block.kind !== "text" && needed.has(block.kind === "code" ? block.id : toInputId(block.input.name)),
     ),
   };
 }

@@ -1,6 +1,6 @@
 import { strToU8 } from "fflate";
 import { expect, test } from "vitest";
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import { code, ring, slider, text } from "./fixtures/blocks.ts";
 import { dictionary } from "./link-dictionary.ts";
 import { linkOf } from "./link.ts";
@@ -48,7 +48,7 @@ test("links of version 1 work forever: never change this link or this hash", () 
   const released =
     "v1.rVtLDoIwEL2KElfENNKKhHNo4sKNBTWSGNxAYmLYegCP6EmcN7RFPt25bcN0Mp8yM69vymIVwxQoomkJKu2vdx5go9LjTZAoacp_CIj5RPPSSqDyw1Et0YC_p3kI4SVAZFH20ggiDCEyDEWw9AavYSP0eqOpbkja6B13Q6rxi6_Lmn7P_zgAFoXQEd5hpgnY8r1iYhpd77o6lotnwQQOK5txUuOsCK-cui3jGNdROz8lP6-4WAFL1Zl9Xm-wdYAWIm6D-CTzNNLaycQNbxpfYn3DVLAFLZAJgt1WKpUaZbA-Fw9SZ5gDRhF_Hqy7PMDt174ehrstssYTIZcIXSiZgbwYpAaV5rcCYCeij5NkpaNM5goe7ifL-hxfNjrJSELzBQ.88ad01fb";
   expect(decodeLink(released)).toEqual({ ok: true, value: shared });
-  expect(hashOf(dictionary)).toBe("16004-d1a9e128");
+  expect(hashText(dictionary)).toBe("16004-d1a9e128");
 });
 
 test("a long notebook with any characters survives", () => {

@@ -1,5 +1,5 @@
 /** The combinations of inputs for which a cell with `record=choices` is recorded in advance. */
-import { inputId, type InputValue } from "@lightcone/notebook/inputs";
+import { toInputId, type InputValue } from "@lightcone/notebook/inputs";
 import { ancestorsOf } from "../model/lesson-code.ts";
 import type { LessonCell, LessonInput, LessonIR, LessonProblem } from "../model/ir.ts";
 
@@ -67,7 +67,7 @@ function recordedCells(lesson: LessonIR): { cell: LessonCell; inputs: readonly L
   knownAncestors.set(lesson, ancestors);
   return cells.map((cell) => ({
     cell,
-    inputs: lesson.inputs.filter(({ name }) => ancestors[cell.id]!.includes(inputId(name))),
+    inputs: lesson.inputs.filter(({ name }) => ancestors[cell.id]!.includes(toInputId(name))),
   }));
 }
 

@@ -1,4 +1,10 @@
-import { codeOnly, inputCell, inputId, notebook, parseCell } from "@lightcone/notebook";
+import {
+  maskCommentsAndLiterals,
+  createInputCell,
+  toInputId,
+  createNotebook,
+  parseCell,
+} from "@lightcone/notebook";
 import type { LessonCell, LessonExercise, LessonInput } from "../model/ir.ts";
 
 /**
@@ -12,9 +18,9 @@ export function placeInputs(
 ): readonly LessonInput[] {
   if (inputs.length === 0) return inputs;
   const answers = exercises.map(({ id, solution }) => ({ id, source: solution.text }));
-  const related = notebook([...inputs.map((input) => inputCell(input)), ...cells, ...answers]);
+  const related = createNotebook([...inputs.map((input) => createInputCell(input)), ...cells, ...answers]);
   return inputs.map((input) => {
-    const dependents = related.dependentsOf(inputId(input.name));
+    const dependents = related.getDependents(toInputId(input.name));
     const readers = cells.filter((cell) => dependents.includes(cell.id) && hasOutput(cell));
     const reader = readers.find(({ position }) => position.line > input.position.line) ?? readers.at(-1);
     return reader === undefined ? input : { ...input, cell: reader.id };
@@ -24,7 +30,9 @@ export function placeInputs(
 /** Whether a cell shows something. A cell with declarations only defines names for other cells. */
 function hasOutput({ source }: LessonCell): boolean {
   const parsed = parseCell(source);
-  return parsed.ok && (parsed.cell.lastExpression !== null || statement.test(codeOnly(source)));
+  return (
+    parsed.ok && (parsed.cell.lastExpression !== null || statement.test(maskCommentsAndLiterals(source)))
+  );
 }
 
 /** A statement at the left margin, as in a cell that ends with a loop. */

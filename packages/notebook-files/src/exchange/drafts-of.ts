@@ -1,6 +1,6 @@
 /** Turns the cells of another tool into blocks. */
 import { freeId, limits, looseBlocks } from "@lightcone/lessons/notebook";
-import { codeOnly, parseCell } from "@lightcone/notebook";
+import { maskCommentsAndLiterals, parseCell } from "@lightcone/notebook";
 import { seedLine } from "../project/seeded-random.ts";
 import { isScript, plainCell, type Draft, type Head, type Report, type Section } from "./draft.ts";
 import { fenced } from "./markdown-syntax.ts";
@@ -120,7 +120,7 @@ const magic = /^(?=%%?[a-z]|![a-z]+(?: +[\w.@-]|$))/gm;
 /** A line such as `%time` or `!npm install` is a command for Jupyter. It becomes a comment if the cell is invalid with it. */
 function withoutMagics(source: string, id: string, report: Report): string {
   if (source.search(magic) === -1 || parseCell(source).ok) return source.trimEnd();
-  const outsideText = codeOnly(source);
+  const outsideText = maskCommentsAndLiterals(source);
   const code = source.replace(magic, (_, at: number) => (outsideText[at] === " " ? "" : "// "));
   if (code === source) return source.trimEnd();
   report(`Jupyter's commands in cell "${id}", which begin with \`%\` or \`!\`, are now comments.`);

@@ -1,4 +1,4 @@
-import { prelude, type Realm } from "@lightcone/runtime";
+import { prepareRealm, type Realm } from "@lightcone/runtime";
 import { transformSync } from "esbuild";
 import { strFromU8, unzipSync } from "fflate";
 import { runInNewContext } from "node:vm";
@@ -86,7 +86,7 @@ test.each([0, 7, Number.MAX_SAFE_INTEGER])(
   "exported cells draw the numbers of the page with the seed %i",
   (seed) => {
     const realm = runInNewContext("globalThis") as Realm;
-    prelude(realm, seed).seed("two-dice");
+    prepareRealm(realm, seed).seed("two-dice");
     const expected = Array.from({ length: 9 }, () => realm.Math.random());
     expect(
       run(`${seededRandom}${seedCall("two-dice", seed)} Array.from({ length: 9 }, Math.random)`),

@@ -3,7 +3,7 @@
  * wherever it differs from the note. Files that were exported earlier contain these fields, so their meaning must not change.
  */
 import { isNotebook, type Block, type CodeBlock, type InputBlock } from "@lightcone/lessons/notebook";
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import type { Head } from "./draft.ts";
 
 export type Note = {
@@ -27,7 +27,7 @@ export type Note = {
 
 /** Editors add and remove white space at the ends of lines, which is not a change. */
 export const hashOfText = (text: string): string =>
-  hashOf(
+  hashText(
     text
       .split("\n")
       .map((line) => line.trimEnd())

@@ -1,5 +1,5 @@
 import type { Block } from "@lightcone/lessons/notebook";
-import { notebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/notebook";
 import { rootModule } from "@lightcone/notebook/root-module";
 import { codeOf } from "./run-order.ts";
 import { namesOf, someEffort } from "./top-names.ts";
@@ -15,7 +15,7 @@ const quoted = (names: readonly string[]) => [...new Set(names)].map((name) => `
 
 /** Says which imported cells cannot run as they are, and why. */
 export function obstaclesIn(blocks: readonly Block[]): readonly string[] {
-  const { problems, cells } = notebook(
+  const { problems, cells } = createNotebook(
     blocks.flatMap((block) => (block.kind === "text" ? [] : [codeOf(block)])),
   );
   const defined = new Set(cells.flatMap(({ shares }) => shares.map(({ name }) => name)));

@@ -1,6 +1,6 @@
 /** The blocks of a notebook as a program that runs from top to bottom. */
 import type { Block, CodeBlock, InputBlock } from "@lightcone/lessons/notebook";
-import { inputCell, notebook } from "@lightcone/notebook";
+import { createInputCell, createNotebook } from "@lightcone/notebook";
 
 export type Step = {
   readonly block: Block;
@@ -12,14 +12,14 @@ export type Step = {
 
 /** A cell or an input as code. */
 export const codeOf = (block: CodeBlock | InputBlock): { readonly id: string; readonly source: string } =>
-  block.kind === "input" ? inputCell(block.input) : { id: block.id, source: block.source };
+  block.kind === "input" ? createInputCell(block.input) : { id: block.id, source: block.source };
 
 /** All blocks in their order, except that a cell or an input moves up before the first cell that needs it. */
 export function runOrder(blocks: readonly Block[]): readonly Step[] {
   const cells = blocks.flatMap((block, place) =>
     block.kind === "text" ? [] : [{ ...codeOf(block), place }],
   );
-  const { dependenciesOf } = notebook(cells);
+  const { getDependencies } = createNotebook(cells);
   const places = new Map(cells.map(({ id, place }) => [id, place]));
   const steps: Step[] = [];
   const seen = new Set<number>();
@@ -28,7 +28,7 @@ export function runOrder(blocks: readonly Block[]): readonly Step[] {
     if (seen.has(place)) return;
     seen.add(place);
     const block = blocks[place]!;
-    const needs = block.kind === "code" ? dependenciesOf(block.id).map((id) => places.get(id)!) : [];
+    const needs = block.kind === "code" ? getDependencies(block.id).map((id) => places.get(id)!) : [];
     needs.forEach(visit);
     const draws =
       block.kind === "code" && (/\brandom\b/.test(block.source) || needs.some((need) => drawing.has(need)));

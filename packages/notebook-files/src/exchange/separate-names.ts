@@ -1,4 +1,4 @@
-import { homeOf, rootModule } from "@lightcone/notebook/root-module";
+import { findSourceModule, rootModule } from "@lightcone/notebook/root-module";
 import { freshNames, namesOf, renamed, someEffort } from "./top-names.ts";
 
 export type Separated = {
@@ -42,6 +42,6 @@ export function separateNames(sources: readonly string[]): readonly Separated[] 
 
 /** The same text for all ways to import one name. */
 function meaningOf(imported: string, module: string): string {
-  const home = module === rootModule ? homeOf(imported) : undefined;
+  const home = module === rootModule ? findSourceModule(imported) : undefined;
   return `${imported} from ${home ?? module}`;
 }

@@ -1,7 +1,7 @@
 /** Blocks as Jupyter and Markdown viewers can show them, each with the note that restores it. */
 import { mapMarkdown } from "@lightcone/base";
 import { writeBlock, type Block, type NotebookDocument } from "@lightcone/lessons/notebook";
-import { inputCell } from "@lightcone/notebook";
+import { createInputCell } from "@lightcone/notebook";
 import { commentOf } from "../project/cell-file.ts";
 import type { Head } from "./draft.ts";
 import { escaped } from "./markdown-syntax.ts";
@@ -26,7 +26,7 @@ export function visibleBlock(block: Block): Visible {
   if (block.kind === "input") {
     const { input } = block;
     const unit = input.kind === "slider" && input.unit !== null ? ` (${input.unit})` : "";
-    return { source: `${inputCell(input).source} ${commentOf(input.label + unit)}`, note: { input } };
+    return { source: `${createInputCell(input).source} ${commentOf(input.label + unit)}`, note: { input } };
   }
   const source = mapMarkdown(writeBlock(block, "markdown"), { prose: withoutElements }).trimEnd();
   return { source, note: source === block.source && !/```|~~~/.test(source) ? {} : { text: block.source } };

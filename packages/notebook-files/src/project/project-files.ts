@@ -1,5 +1,5 @@
-import { declareWebNames, inputNameOf, notebook, usesServices } from "@lightcone/notebook";
-import { rootHomes, rootSource } from "@lightcone/notebook/root-module";
+import { declareWebNames, parseInputId, createNotebook, usesServices } from "@lightcone/notebook";
+import { sourceModules, generateRootSource } from "@lightcone/notebook/root-module";
 import { strToU8, zipSync } from "fflate";
 import { cellFile, type ProjectCell } from "./cell-file.ts";
 import { courseModules } from "./course-modules.ts";
@@ -44,8 +44,8 @@ export function projectFiles(
   lesson: ProjectLesson,
   modules: Readonly<Record<string, string>>,
 ): Record<string, string> {
-  const { cells } = notebook(lesson.cells);
-  const ids = lesson.cells.map(({ id }) => id).filter((id) => inputNameOf(id) === null);
+  const { cells } = createNotebook(lesson.cells);
+  const ids = lesson.cells.map(({ id }) => id).filter((id) => parseInputId(id) === null);
   const sources = Object.entries(modules).filter(([path]) => path.startsWith(packages));
   const own = courseModules(modules);
   const library = sources.map(([path, text]) => [`lightcone/${path.slice(packages.length)}`, text] as const);
@@ -68,7 +68,9 @@ export function projectFiles(
     "main.ts": mainFile(ids),
     ...Object.fromEntries(lesson.cells.map((cell) => [`cells/${cell.id}.ts`, cellFile(cell, cells)])),
     ...own.files,
-    [rootPath]: rootSource(rootHomes.filter((home) => `node_modules/${home}/index.ts` in modules)),
+    [rootPath]: generateRootSource(
+      sourceModules.filter((home) => `node_modules/${home}/index.ts` in modules),
+    ),
     "lightcone/show.ts": showFile,
     "lightcone/console.d.ts": consoleFile,
     ...(hasServices && { "lightcone/web.d.ts": declareWebNames() }),

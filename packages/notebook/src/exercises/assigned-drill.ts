@@ -1,5 +1,5 @@
 /** The rules for a drill in an assignment. The page and `grade` both use them, and receipts depend on the seeds. */
-import { hashOf } from "./hash.ts";
+import { hashText } from "./hash.ts";
 
 /** A student answers one variant after another, each once, until `variants` are right or `tries` are used. */
 export type DrillTerms = { readonly points: number; readonly variants: number; readonly tries: number };
@@ -22,7 +22,7 @@ export type DrillTry = {
 };
 
 /** A name without case, accents, punctuation and the order of its words. Empty if it has no letter or digit. */
-export function plainName(name: string): string {
+export function normalizeName(name: string): string {
   const letters = name
     .normalize("NFKD")
     .toLowerCase()
@@ -31,25 +31,25 @@ export function plainName(name: string): string {
 }
 
 /** These seeds lie above those that an address can open. The lesson's slug has no part in them, because it may change. */
-export function assignedSeed(
+export function deriveAssignedSeed(
   assignment: string,
   drill: string,
   { student, number }: Pick<DrillTry, "student" | "number">,
 ): number {
-  const hash = hashOf(JSON.stringify([number, assignment, drill, plainName(student)]));
+  const hash = hashText(JSON.stringify([number, assignment, drill, normalizeName(student)]));
   return 2 ** 32 + Number.parseInt(hash.slice(-8), 16);
 }
 
 /** The first answer to each of the allowed variants, in their order. */
-export const countedTries = (all: readonly DrillTry[], { tries }: DrillTerms): DrillTry[] =>
+export const selectCountedTries = (all: readonly DrillTry[], { tries }: DrillTerms): DrillTry[] =>
   Array.from({ length: tries }, (_, place) => all.find(({ number }) => number === place + 1) ?? []).flat();
 
 /** The number of right answers that earn points. */
-export const solvedVariants = (
+export const countSolvedVariants = (
   { variants }: DrillTerms,
   tries: readonly Pick<DrillTry, "isRight">[],
 ): number => Math.min(variants, tries.filter(({ isRight }) => isRight).length);
 
 /** Each right answer earns an equal share. The sum is rounded down to hundredths. */
-export const drillScore = (terms: DrillTerms, tries: readonly Pick<DrillTry, "isRight">[]): number =>
-  Math.floor((Math.round(terms.points * 100) * solvedVariants(terms, tries)) / terms.variants) / 100;
+export const scoreDrill = (terms: DrillTerms, tries: readonly Pick<DrillTry, "isRight">[]): number =>
+  Math.floor((Math.round(terms.points * 100) * countSolvedVariants(terms, tries)) / terms.variants) / 100;

@@ -1,7 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { answerRequest } from "../answer-request.ts";
-import { notebook } from "../notebook.ts";
-import { acceptedIn, environment, exerciseOfTest, hashOf, testId, withTest, type Piece } from "./index.ts";
+import { createAnswerRequest } from "../answer-request.ts";
+import { createNotebook } from "../notebook.ts";
+import {
+  findAcceptedAnswer,
+  getVisibleSources,
+  parseTestId,
+  hashText,
+  toTestId,
+  insertTest,
+  type Piece,
+} from "./index.ts";
 
 const pieces: readonly Piece[] = [
   { id: "given", source: "const one = 1;" },
@@ -12,23 +20,23 @@ const pieces: readonly Piece[] = [
   },
   { id: "later", source: "double(one)" },
 ];
-const sourceSeenBy = (id: string) => environment(pieces, id).find((one) => one.id === "double")!.source;
+const sourceSeenBy = (id: string) => getVisibleSources(pieces, id).find((one) => one.id === "double")!.source;
 
 describe("an exercise among cells", () => {
   test("EX-1 later cells see the accepted answer, whatever the learner is writing", () => {
     expect(sourceSeenBy("later")).toContain("2 * n");
     expect(sourceSeenBy("double")).not.toContain("2 * n");
     const broken = pieces.map((piece) => (piece.accepted ? { ...piece, source: "const double = (" } : piece));
-    const later = notebook(environment(broken, "later"));
+    const later = createNotebook(getVisibleSources(broken, "later"));
     expect(later.problems).toEqual([]);
-    expect(later.chainOf("later")).toEqual(["given", "double", "later"]);
-    expect(notebook(environment(broken, "double")).problems).toHaveLength(1);
+    expect(later.getChain("later")).toEqual(["given", "double", "later"]);
+    expect(createNotebook(getVisibleSources(broken, "double")).problems).toHaveLength(1);
   });
 
   test("EX-4 an answer whose exercise names a scene is judged as a node's memory", () => {
     const exercise = { id: "double", title: "Double", test: "double(one)", seed: 1, budget: 1 };
     const memoryIn = (all: readonly Piece[]) =>
-      answerRequest(all, exercise, pieces[1]!.source).chain.flatMap(({ id, isNodeMemory }) =>
+      createAnswerRequest(all, exercise, pieces[1]!.source).chain.flatMap(({ id, isNodeMemory }) =>
         isNodeMemory ? id : [],
       );
     expect(memoryIn(pieces.with(1, { ...pieces[1]!, scene: "later" }))).toEqual(["double"]);
@@ -36,10 +44,10 @@ describe("an exercise among cells", () => {
   });
 
   test("EX-2 its test comes after the answer and sees its current text", () => {
-    const sources = withTest(environment(pieces, "double"), "double", "double(2) === 4");
+    const sources = insertTest(getVisibleSources(pieces, "double"), "double", "double(2) === 4");
     expect(sources.map(({ id }) => id)).toEqual(["given", "double", "double/test", "later"]);
-    expect(notebook(sources).chainOf(testId("double"))).toEqual(["double", "double/test"]);
-    expect([exerciseOfTest("double/test"), exerciseOfTest("double")]).toEqual(["double", null]);
+    expect(createNotebook(sources).getChain(toTestId("double"))).toEqual(["double", "double/test"]);
+    expect([parseTestId("double/test"), parseTestId("double")]).toEqual(["double", null]);
   });
 
   test("EX-3 a receipt keeps an answer accepted while the test is the same, apart from its wording", () => {
@@ -47,14 +55,16 @@ describe("an exercise among cells", () => {
       format: "lightcone-receipt",
       answer: "const double = (n) => n + n;",
       cells: [
-        { id: "double", hash: hashOf("const double = (n) => n + n;") },
-        { id: "double/test", hash: hashOf("old") },
+        { id: "double", hash: hashText("const double = (n) => n + n;") },
+        { id: "double/test", hash: hashText("old") },
       ],
     };
-    expect(acceptedIn(receipt, hashOf("old"))).toBe("const double = (n) => n + n;");
-    expect(acceptedIn(receipt, hashOf("new"))).toBeNull();
-    expect(acceptedIn(receipt, hashOf("new"), hashOf("old"))).toBe("const double = (n) => n + n;");
+    expect(findAcceptedAnswer(receipt, hashText("old"))).toBe("const double = (n) => n + n;");
+    expect(findAcceptedAnswer(receipt, hashText("new"))).toBeNull();
+    expect(findAcceptedAnswer(receipt, hashText("new"), hashText("old"))).toBe(
+      "const double = (n) => n + n;",
+    );
     for (const other of [null, 1, {}, { ...receipt, cells: [null] }, { ...receipt, answer: 1 }])
-      expect(acceptedIn(other, hashOf("old"))).toBeNull();
+      expect(findAcceptedAnswer(other, hashText("old"))).toBeNull();
   });
 });

@@ -14,7 +14,7 @@ export type Piece = {
  * The sources that the piece `id` sees. Only its own test sees an answer that is being written, so a wrong answer
  * breaks no other cell.
  */
-export const environment = (pieces: readonly Piece[], id: string) =>
+export const getVisibleSources = (pieces: readonly Piece[], id: string) =>
   pieces.map(({ id: each, source, accepted = source, original }) => ({
     id: each,
     source: each === id ? source : accepted,
@@ -22,28 +22,28 @@ export const environment = (pieces: readonly Piece[], id: string) =>
   }));
 
 /** Inserts the test of the exercise `id` after its answer. */
-export const withTest = <Source extends { readonly id: string; readonly source: string }>(
+export const insertTest = <Source extends { readonly id: string; readonly source: string }>(
   sources: readonly Source[],
   id: string,
   test: string,
 ): readonly (Source | { readonly id: string; readonly source: string })[] =>
-  sources.flatMap((one) => (one.id === id ? [one, { id: testId(id), source: test }] : [one]));
+  sources.flatMap((one) => (one.id === id ? [one, { id: toTestId(id), source: test }] : [one]));
 
 /**
  * The order in which an exercise is judged: the cells that the answer needs, the answer, other cells that the test
  * needs, and the test. The answer always runs, even if the test does not use its names, so that its errors are
  * reported.
  */
-export function judgingOrder(chainOf: (id: string) => readonly string[], id: string): readonly string[] {
-  const own = chainOf(id);
-  return [...own, ...chainOf(testId(id)).filter((each) => !own.includes(each))];
+export function orderForJudging(getChain: (id: string) => readonly string[], id: string): readonly string[] {
+  const own = getChain(id);
+  return [...own, ...getChain(toTestId(id)).filter((each) => !own.includes(each))];
 }
 
 const suffix = "/test";
 
 /** The id of an exercise's test. The ids of other cells contain no slash. */
-export const testId = (exercise: string): string => exercise + suffix;
+export const toTestId = (exercise: string): string => exercise + suffix;
 
 /** The exercise whose test has this id; null for any other id. */
-export const exerciseOfTest = (id: string): string | null =>
+export const parseTestId = (id: string): string | null =>
   id.endsWith(suffix) ? id.slice(0, -suffix.length) : null;

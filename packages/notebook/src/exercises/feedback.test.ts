@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { feedbackOn, reasonsIn } from "./feedback.ts";
+import { findFeedback, listReasons } from "./feedback.ts";
 
 const signature = JSON.stringify([["check 1"], ["check 3", "too late"], ["check 4"]]);
 const known = [
@@ -9,11 +9,11 @@ const known = [
 ];
 
 test("feedback belongs to one reason, even if other checks fail too", () => {
-  expect(reasonsIn(signature)).toEqual(['["check 1"]', '["check 3","too late"]', '["check 4"]']);
-  expect(feedbackOn(signature, known)?.says).toBe("late");
-  expect(feedbackOn('[["check 3"]]', known)).toBeUndefined();
+  expect(listReasons(signature)).toEqual(['["check 1"]', '["check 3","too late"]', '["check 4"]']);
+  expect(findFeedback(signature, known)?.says).toBe("late");
+  expect(findFeedback('[["check 3"]]', known)).toBeUndefined();
 });
 
 test("an answer that passes, or a forged result, has no reasons", () => {
-  for (const text of ["", "undefined", '{"check":1}', "7"]) expect(reasonsIn(text)).toEqual([]);
+  for (const text of ["", "undefined", '{"check":1}', "7"]) expect(listReasons(text)).toEqual([]);
 });

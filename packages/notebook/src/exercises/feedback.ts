@@ -2,7 +2,7 @@
  * The reasons why an answer fails: each failed check with its reason, as text that can be compared. The `signature` of
  * a judgment lists them in the order of the test.
  */
-export function reasonsIn(signature: string): readonly string[] {
+export function listReasons(signature: string): readonly string[] {
   try {
     const failures: unknown = JSON.parse(signature);
     return Array.isArray(failures) ? failures.map((failure) => JSON.stringify(failure)) : [];
@@ -12,11 +12,11 @@ export function reasonsIn(signature: string): readonly string[] {
 }
 
 /** The feedback on an answer: that for the first of its reasons for which there is any. */
-export function feedbackOn<Known extends { readonly reason: string }>(
+export function findFeedback<Known extends { readonly reason: string }>(
   signature: string,
   known: readonly Known[],
 ): Known | undefined {
-  const reasons = reasonsIn(signature);
+  const reasons = listReasons(signature);
   return known
     .filter(({ reason }) => reasons.includes(reason))
     .sort((a, b) => reasons.indexOf(a.reason) - reasons.indexOf(b.reason))[0];

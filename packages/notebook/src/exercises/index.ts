@@ -1,9 +1,16 @@
 /** Entry point for exercises. It does not include the parser. */
-export { environment, exerciseOfTest, judgingOrder, testId, withTest, type Piece } from "./environment.ts";
-export { feedbackOn, reasonsIn } from "./feedback.ts";
-export { hashOf } from "./hash.ts";
 export {
-  acceptedIn,
+  getVisibleSources,
+  parseTestId,
+  orderForJudging,
+  toTestId,
+  insertTest,
+  type Piece,
+} from "./environment.ts";
+export { findFeedback, listReasons } from "./feedback.ts";
+export { hashText } from "./hash.ts";
+export {
+  findAcceptedAnswer,
   receiptFormat,
   type Receipt,
   type Receipt1,
@@ -15,32 +22,32 @@ export {
   type ReceiptLabel,
 } from "./receipt.ts";
 export {
-  checkingOrder,
-  failingSeeds,
+  orderStages,
+  collectFailingSeeds,
   isOfLabAnswer,
   labAnswer,
-  labOfSlug,
-  labSlug,
-  suppliedFiles,
+  parseLabSlug,
+  toLabSlug,
+  listSuppliedFiles,
   type LabTests,
   type SeedChoice,
 } from "./lab.ts";
-export { answerInFile, mostAnswerBytes } from "./answer-file.ts";
+export { readAnswerFile, mostAnswerBytes } from "./answer-file.ts";
 export {
-  passedStages,
+  countPassedStages,
   passesAll,
-  score,
-  sumOfPoints,
-  tally,
+  scoreAnswer,
+  sumPoints,
+  tallyChecks,
   type ScoredTask,
   type TestOutcome,
 } from "./score.ts";
 export {
-  assignedSeed,
-  countedTries,
-  drillScore,
-  plainName,
-  solvedVariants,
+  deriveAssignedSeed,
+  selectCountedTries,
+  scoreDrill,
+  normalizeName,
+  countSolvedVariants,
   type DrillTerms,
   type DrillTry,
 } from "./assigned-drill.ts";

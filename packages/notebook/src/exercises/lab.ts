@@ -29,17 +29,17 @@ export const labAnswer = "answer";
 export const isOfLabAnswer = (cell: string): boolean => cell === labAnswer || cell.startsWith("./");
 
 /** The name under which the work on a lab is saved and handed in. The slug of a lesson contains no slash. */
-export const labSlug = (name: string): string => `labs/${name}`;
+export const toLabSlug = (name: string): string => `labs/${name}`;
 
 /** The lab that has this slug; null for the slug of a lesson. */
-export const labOfSlug = (slug: string): string | null => /^labs\/(.+)$/.exec(slug)?.[1] ?? null;
+export const parseLabSlug = (slug: string): string | null => /^labs\/(.+)$/.exec(slug)?.[1] ?? null;
 
 /** The files that answers may import, with their texts. */
-export const suppliedFiles = ({ files }: LabTests): (readonly [path: string, text: string])[] =>
+export const listSuppliedFiles = ({ files }: LabTests): (readonly [path: string, text: string])[] =>
   Object.entries(files).filter(([path]) => path.startsWith("supplied/"));
 
 /** The stages that an answer must pass to pass this one. Its own checks come first, because they are the most likely to fail. */
-export const checkingOrder = <Stage>(stages: readonly Stage[], stage: Stage): Stage[] => [
+export const orderStages = <Stage>(stages: readonly Stage[], stage: Stage): Stage[] => [
   stage,
   ...stages.slice(0, stages.indexOf(stage)),
 ];
@@ -51,7 +51,7 @@ type Seeded = {
 };
 
 /** The seeds with which checks have failed, to try first next time. */
-export const failingSeeds = (findings: readonly Seeded[]): Record<string, number[]> =>
+export const collectFailingSeeds = (findings: readonly Seeded[]): Record<string, number[]> =>
   Object.fromEntries(
     findings.flatMap(({ id, passes, seed }) =>
       !passes && id && typeof seed === "number" ? [[id, [seed]]] : [],

@@ -1,6 +1,6 @@
 import type { DrillTry } from "./assigned-drill.ts";
 
-/** The answer to an exercise, or to a lab: `labSlug` and `labAnswer` give its names. */
+/** The answer to an exercise, or to a lab: `toLabSlug` and `labAnswer` give its names. */
 export type ReceiptAnswer = {
   readonly lesson: string;
   readonly exercise: string;
@@ -74,7 +74,7 @@ export type Receipt = Receipt1 | Receipt2;
 export const receiptFormat = "lightcone-receipt";
 
 /** The answer of a stored receipt, if it passed a test with one of these hashes. Null for any other stored data. */
-export function acceptedIn(kept: unknown, ...testHashes: readonly string[]): string | null {
+export function findAcceptedAnswer(kept: unknown, ...testHashes: readonly string[]): string | null {
   if (typeof kept !== "object" || kept === null) return null;
   const { format, answer, cells } = kept as Partial<Receipt>;
   if (format !== receiptFormat || typeof answer !== "string" || !Array.isArray(cells)) return null;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { score, sumOfPoints } from "./score.ts";
+import { scoreAnswer, sumPoints } from "./score.ts";
 
 /** One word for each test: `+` and `-` are checks, and `!` is an error. */
 const outcomes = (text: string) =>
@@ -22,7 +22,7 @@ test.each([
   ["an error in the final test, like the starter", "++ !", "+- !", 5],
   ["a final test that has not run", "++", "+- ---", 2.5],
 ])("an exercise: %s", (_, answer, starter, points) => {
-  expect(score({ points: 10 }, outcomes(answer), outcomes(starter))).toBe(points);
+  expect(scoreAnswer({ points: 10 }, outcomes(answer), outcomes(starter))).toBe(points);
 });
 
 test.each([
@@ -33,7 +33,7 @@ test.each([
   [[1], "+-", 0],
 ])("the stages %j of a lab with the results %s earn %d", (numbers, answer, points) => {
   const stages = numbers.map((number) => ({ number }));
-  expect(score({ points: 10, stages }, outcomes(answer), outcomes("+-"))).toBe(points);
+  expect(scoreAnswer({ points: 10, stages }, outcomes(answer), outcomes("+-"))).toBe(points);
 });
 
 test("for every starter and answer, only a pass earns all points, and one more check never costs any", () => {
@@ -42,7 +42,7 @@ test("for every starter and answer, only a pass earns all points, and one more c
   );
   for (const points of [0.01, 0.29, 10])
     for (const starter of all.slice(0, -1)) {
-      const earned = (answer: string) => score({ points }, outcomes(answer), outcomes(starter));
+      const earned = (answer: string) => scoreAnswer({ points }, outcomes(answer), outcomes(starter));
       expect(earned(starter)).toBe(0);
       expect(all.filter((answer) => earned(answer) >= points)).toEqual(["++++"]);
       for (const answer of all)
@@ -50,4 +50,4 @@ test("for every starter and answer, only a pass earns all points, and one more c
     }
 });
 
-test("sums have no rounding errors", () => expect(sumOfPoints([0.1, 0.2])).toBe(0.3));
+test("sums have no rounding errors", () => expect(sumPoints([0.1, 0.2])).toBe(0.3));

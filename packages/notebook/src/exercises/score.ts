@@ -18,49 +18,49 @@ export type ScoredTask = {
  * `answer` and `starter` are the outcomes of the same tests with the same seeds. An exercise has its test, and then its final
  * test if there is one. A lab has its stages from the first; the list may end at the first one that fails.
  */
-export function score(
+export function scoreAnswer(
   task: ScoredTask,
   answer: readonly TestOutcome[],
   starter: readonly TestOutcome[],
 ): number {
-  const { own, given, all } = tally(task, answer, starter);
+  const { own, given, all } = tallyChecks(task, answer, starter);
   if (own <= given) return 0;
   // Rounding down keeps the full points for answers that pass.
-  return Math.floor((hundredths(task.points) * (own - given)) / (all - given)) / 100;
+  return Math.floor((toHundredths(task.points) * (own - given)) / (all - given)) / 100;
 }
 
 /** The numbers behind a score: how many of `all` checks or stages the answer passes (`own`), and how many the starter does (`given`). */
-export function tally(
+export function tallyChecks(
   { stages }: ScoredTask,
   answer: readonly TestOutcome[],
   starter: readonly TestOutcome[],
 ) {
   const passed = (outcomes: readonly TestOutcome[]) =>
     stages
-      ? stages.filter(({ number }) => number <= passedStages(outcomes)).length
-      : outcomes.flatMap(checksOf).filter(({ passes }) => passes).length;
+      ? stages.filter(({ number }) => number <= countPassedStages(outcomes)).length
+      : outcomes.flatMap(getChecks).filter(({ passes }) => passes).length;
   return { own: passed(answer), given: passed(starter), all: stages?.length ?? countChecks(answer, starter) };
 }
 
 /** Adds points without the errors of binary fractions. */
-export const sumOfPoints = (points: readonly number[]): number =>
-  points.reduce((sum, each) => sum + hundredths(each), 0) / 100;
+export const sumPoints = (points: readonly number[]): number =>
+  points.reduce((sum, each) => sum + toHundredths(each), 0) / 100;
 
 /** The number of stages before the first one that fails. */
-export const passedStages = (outcomes: readonly TestOutcome[]): number =>
+export const countPassedStages = (outcomes: readonly TestOutcome[]): number =>
   [...outcomes.map(passesAll), false].indexOf(false);
 
-const hundredths = (points: number) => Math.round(points * 100);
+const toHundredths = (points: number) => Math.round(points * 100);
 
-const checksOf = (outcome: TestOutcome | undefined) =>
+const getChecks = (outcome: TestOutcome | undefined) =>
   outcome && "findings" in outcome ? outcome.findings : [];
 
 export const passesAll = (outcome: TestOutcome): boolean =>
-  checksOf(outcome).length > 0 && checksOf(outcome).every(({ passes }) => passes);
+  getChecks(outcome).length > 0 && getChecks(outcome).every(({ passes }) => passes);
 
 /** A test that ended with an error fails as many checks as it has for the starter, and at least one. */
 const countChecks = (answer: readonly TestOutcome[], starter: readonly TestOutcome[]) =>
   Array.from(
     { length: Math.max(answer.length, starter.length) },
-    (_, test) => checksOf(answer[test]).length || checksOf(starter[test]).length || 1,
+    (_, test) => getChecks(answer[test]).length || getChecks(starter[test]).length || 1,
   ).reduce((sum, count) => sum + count, 0);

@@ -1,100 +1,102 @@
 /** An effect is only a value. It does nothing unless a handler returns it. */
-import { child, nameOf, type Node } from "../syntax.ts";
+import { getChild, getName, type Node } from "../syntax.ts";
 import {
-  ancestorsOf,
-  certain,
+  getAncestors,
+  createCertainHint,
   isFunction,
-  likely,
-  methodOf,
-  nodesIn,
-  parentOf,
-  partOf,
-  resultsOf,
+  createLikelyHint,
+  getMethodName,
+  collectNodes,
+  getParent,
+  getDescendant,
+  findReturnedValues,
   type Rule,
   type Tree,
-  usesOf,
-  valueOf,
+  findUses,
+  getInitialValue,
 } from "./tree.ts";
 
-const isEffectsCall = (node: Node | null) => nameOf(partOf(node, "callee")) === "effects";
+const isEffectsCall = (node: Node | null) => getName(getDescendant(node, "callee")) === "effects";
 const usualNames = /^(send|broadcast|setTimer|cancelTimer|sync|reply|refuse|redirect)$/;
 
 /** The name of the function, if this is a call that creates an effect; otherwise an empty string. */
-function effectOf(node: Node, tree: Tree): string {
+function getEffectName(node: Node, tree: Tree): string {
   if (node.type !== "CallExpression") return "";
-  const callee = child(node, "callee")!;
-  const declaration = tree.declarationOf(child(callee, "object") ?? callee);
-  if (callee.type === "MemberExpression") return isEffectsCall(valueOf(declaration)) ? methodOf(node) : "";
-  const parent = parentOf(declaration);
+  const callee = getChild(node, "callee")!;
+  const declaration = tree.findDeclaration(getChild(callee, "object") ?? callee);
+  if (callee.type === "MemberExpression")
+    return isEffectsCall(getInitialValue(declaration)) ? getMethodName(node) : "";
+  const parent = getParent(declaration);
   const isEffect =
     parent?.type === "ImportSpecifier"
-      ? usualNames.test(nameOf(callee))
-      : parent?.type === "Property" && isEffectsCall(partOf(parentOf(parentOf(parent)), "init"));
-  return isEffect ? nameOf(callee) : "";
+      ? usualNames.test(getName(callee))
+      : parent?.type === "Property" && isEffectsCall(getDescendant(getParent(getParent(parent)), "init"));
+  return isEffect ? getName(callee) : "";
 }
 
 /** Whether nothing reads the value of an expression in a function. A cell shows values at its top level. */
 function isDiscarded(node: Node, tree: Tree): boolean {
-  const parent = parentOf(node)!;
+  const parent = getParent(node)!;
   if (/^(Array|Conditional|Logical|Await)Expression$|^SpreadElement$/.test(parent.type))
     return parent["test"] !== node && isDiscarded(parent, tree);
   if (parent.type === "ArrowFunctionExpression") {
-    const call = parentOf(parent)!;
+    const call = getParent(parent)!;
     return (
-      methodOf(call) === "forEach" || (/^(map|flatMap)$/.test(methodOf(call)) && isDiscarded(call, tree))
+      getMethodName(call) === "forEach" ||
+      (/^(map|flatMap)$/.test(getMethodName(call)) && isDiscarded(call, tree))
     );
   }
-  if (parent.type === "ExpressionStatement") return ancestorsOf(node).some(isFunction);
+  if (parent.type === "ExpressionStatement") return getAncestors(node).some(isFunction);
   const variable =
-    methodOf(parent) === "push"
-      ? tree.declarationOf(partOf(parent, "callee", "object")!)
-      : child(parent, "id");
-  const value = valueOf(variable);
+    getMethodName(parent) === "push"
+      ? tree.findDeclaration(getDescendant(parent, "callee", "object")!)
+      : getChild(parent, "id");
+  const value = getInitialValue(variable);
   if (variable?.type !== "Identifier" || (value !== node && value?.type !== "ArrayExpression")) return false;
-  const isPush = (use: Node) => nameOf(partOf(parentOf(use), "property")) === "push";
-  return ancestorsOf(variable).some(isFunction) && usesOf(variable, tree).every(isPush);
+  const isPush = (use: Node) => getName(getDescendant(getParent(use), "property")) === "push";
+  return getAncestors(variable).some(isFunction) && findUses(variable, tree).every(isPush);
 }
 
-const unreturnedEffect: Rule = (node, tree) => {
-  const name = effectOf(node, tree);
+const checkUnreturnedEffect: Rule = (node, tree) => {
+  const name = getEffectName(node, tree);
   if (name === "" || !isDiscarded(node, tree)) return null;
-  const variable = nameOf(partOf(parentOf(node), "id"));
+  const variable = getName(getDescendant(getParent(node), "id"));
   if (variable !== "")
-    return certain(
+    return createCertainHint(
       `\`${variable}\` is never returned, so this \`${name}(…)\` does nothing. Delete it, or add \`${name === "broadcast" ? "..." : ""}${variable}\` to the list that the handler returns.`,
     );
-  const state = ancestorsOf(node).some((outer) => nameOf(child(outer, "callee")) === "drafting")
+  const state = getAncestors(node).some((outer) => getName(getChild(outer, "callee")) === "drafting")
     ? ""
     : "state, ";
-  return certain(
+  return createCertainHint(
     `\`${name}(…)\` only creates an effect, and this one is never returned, so nothing happens. Write \`return [${state}${name === "broadcast" ? "..." : ""}${name}(…)]\`.`,
   );
 };
 
-const ignoredResult: Rule = (node, tree) => {
+const checkIgnoredResult: Rule = (node, tree) => {
   if (
     node.type !== "CallExpression" ||
-    parentOf(node)!.type !== "ExpressionStatement" ||
+    getParent(node)!.type !== "ExpressionStatement" ||
     !isDiscarded(node, tree)
   )
     return null;
-  const callee = child(node, "callee")!;
-  const declaration = tree.declarationOf(callee);
-  if (nameOf(partOf(parentOf(declaration), "imported")) === "produce")
-    return certain(
+  const callee = getChild(node, "callee")!;
+  const declaration = tree.findDeclaration(callee);
+  if (getName(getDescendant(getParent(declaration), "imported")) === "produce")
+    return createCertainHint(
       "`produce` returns a changed copy, which is not used here. Write `const next = produce(…)`.",
     );
-  const called = valueOf(declaration);
+  const called = getInitialValue(declaration);
   if (called === null || !isFunction(called)) return null;
-  const parts = resultsOf(called).flatMap((result) =>
-    nodesIn(result, (part) => part.type !== "CallExpression" || /map$/i.test(methodOf(part))),
+  const parts = findReturnedValues(called).flatMap((result) =>
+    collectNodes(result, (part) => part.type !== "CallExpression" || /map$/i.test(getMethodName(part))),
   );
   return (
-    parts.some((part) => effectOf(part, tree) !== "") &&
-    likely(
-      `\`${nameOf(callee)}\` returns effects, but this call drops them. They happen only if the handler returns them.`,
+    parts.some((part) => getEffectName(part, tree) !== "") &&
+    createLikelyHint(
+      `\`${getName(callee)}\` returns effects, but this call drops them. They happen only if the handler returns them.`,
     )
   );
 };
 
-export const effectRules = [unreturnedEffect, ignoredResult];
+export const effectRules = [checkUnreturnedEffect, checkIgnoredResult];

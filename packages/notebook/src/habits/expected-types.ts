@@ -1,5 +1,5 @@
-import { child, children, nameOf, type Node } from "../syntax.ts";
-import { isFunction, nodesOf, operatorOf, partOf, resultsOf } from "./tree.ts";
+import { getChild, getChildren, getName, type Node } from "../syntax.ts";
+import { isFunction, parseNodes, getOperator, getDescendant, findReturnedValues } from "./tree.ts";
 
 type Insertion = { readonly at: number; readonly text: string };
 
@@ -7,71 +7,73 @@ type Insertion = { readonly at: number; readonly text: string };
  * An answer whose functions have the parameter and result types of the exercise's initial code, wherever they have none.
  * A type check of it finds wrongly shaped results. All code stays on its line.
  */
-export function withExpectedTypes(answer: string, start: string): string {
-  const expected = functionsOf(start);
-  const insertions = [...functionsOf(answer)].flatMap(([name, own]) => {
+export function addExpectedTypes(answer: string, start: string): string {
+  const expected = findTopLevelFunctions(start);
+  const insertions = [...findTopLevelFunctions(answer)].flatMap(([name, own]) => {
     const given = expected.get(name);
-    return given === undefined || child(given, "typeParameters")
+    return given === undefined || getChild(given, "typeParameters")
       ? []
-      : missingTypes(own, answer, given, start);
+      : findMissingTypes(own, answer, given, start);
   });
   // A type may need an import that the answer has removed with it.
-  const before = namesOf(start);
-  const now = namesOf(answer);
+  const before = findTypeNames(start);
+  const now = findTypeNames(answer);
   const typed = insertions
     .filter(({ text }) => text.split(/\W+/).every((word) => !before.has(word) || now.has(word)))
     .sort((a, b) => b.at - a.at)
     .reduce((source, { at, text }) => source.slice(0, at) + text + source.slice(at), answer);
-  return nodesOf(typed).length > 0 ? typed : answer;
+  return parseNodes(typed).length > 0 ? typed : answer;
 }
 
 /** The imported and declared types of a source. */
-const namesOf = (source: string) =>
+const findTypeNames = (source: string) =>
   new Set(
-    nodesOf(source).flatMap((node) =>
-      children(node, node.type.startsWith("TS") ? "id" : "local").map(nameOf),
+    parseNodes(source).flatMap((node) =>
+      getChildren(node, node.type.startsWith("TS") ? "id" : "local").map(getName),
     ),
   );
 
 /** The functions at the top level, except those in a variable with a type. */
-export function functionsOf(source: string): Map<string, Node> {
-  const declared = nodesOf(source)
+export function findTopLevelFunctions(source: string): Map<string, Node> {
+  const declared = parseNodes(source)
     .slice(0, 1)
-    .flatMap((program) => children(program, "body"))
-    .map((statement) => child(statement, "declaration") ?? statement)
-    .flatMap((statement) => [statement, ...children(statement, "declarations")])
-    .filter((node) => partOf(node, "id", "typeAnnotation") === null)
-    .map((node) => [nameOf(child(node, "id")), child(node, "init") ?? node] as const);
+    .flatMap((program) => getChildren(program, "body"))
+    .map((statement) => getChild(statement, "declaration") ?? statement)
+    .flatMap((statement) => [statement, ...getChildren(statement, "declarations")])
+    .filter((node) => getDescendant(node, "id", "typeAnnotation") === null)
+    .map((node) => [getName(getChild(node, "id")), getChild(node, "init") ?? node] as const);
   return new Map(declared.filter(([, value]) => isFunction(value)));
 }
 
-function missingTypes(own: Node, answer: string, given: Node, start: string): Insertion[] {
-  const textOf = (type: Node | null) => type && start.slice(type.start, type.end).replaceAll(/\s+/g, " ");
-  const parameters = children(own, "params");
-  const expected = children(given, "params");
+function findMissingTypes(own: Node, answer: string, given: Node, start: string): Insertion[] {
+  const getText = (type: Node | null) => type && start.slice(type.start, type.end).replaceAll(/\s+/g, " ");
+  const parameters = getChildren(own, "params");
+  const expected = getChildren(given, "params");
   const closing = answer.indexOf(")", parameters.at(-1)?.end ?? own.start);
-  if (closing < 0 || closing > child(own, "body")!.start || parameters.length > expected.length) return [];
+  if (closing < 0 || closing > getChild(own, "body")!.start || parameters.length > expected.length) return [];
   const insertions = parameters.flatMap((parameter, index) => {
-    const text = textOf(child(expected[index]!, "typeAnnotation"));
-    return text === null || parameter.type !== "Identifier" || child(parameter, "typeAnnotation")
+    const text = getText(getChild(expected[index]!, "typeAnnotation"));
+    return text === null || parameter.type !== "Identifier" || getChild(parameter, "typeAnnotation")
       ? []
       : [{ at: parameter.end, text }];
   });
-  const text = textOf(child(given, "returnType")) ?? evidentType(given);
-  return text === null || child(own, "returnType") ? insertions : [...insertions, { at: closing + 1, text }];
+  const text = getText(getChild(given, "returnType")) ?? inferResultType(given);
+  return text === null || getChild(own, "returnType")
+    ? insertions
+    : [...insertions, { at: closing + 1, text }];
 }
 
 /** The result type of a function without an annotation, if it plainly returns a boolean or a number. */
-function evidentType(func: Node): string | null {
-  const [result, ...more] = resultsOf(func);
+function inferResultType(func: Node): string | null {
+  const [result, ...more] = findReturnedValues(func);
   if (result === undefined || more.length > 0) return null;
-  if (typeof result["value"] === "boolean" || /^([<>]=?|[!=]==)$/.test(operatorOf(result)))
+  if (typeof result["value"] === "boolean" || /^([<>]=?|[!=]==)$/.test(getOperator(result)))
     return ": boolean";
-  const parameter = children(func, "params").find(
-    (each) => nameOf(each) !== "" && nameOf(each) === nameOf(result),
+  const parameter = getChildren(func, "params").find(
+    (each) => getName(each) !== "" && getName(each) === getName(result),
   );
   const isNumber =
-    typeof (child(result, "right") ?? result)["value"] === "number" ||
-    partOf(parameter ?? null, "typeAnnotation", "typeAnnotation")?.type === "TSNumberKeyword";
+    typeof (getChild(result, "right") ?? result)["value"] === "number" ||
+    getDescendant(parameter ?? null, "typeAnnotation", "typeAnnotation")?.type === "TSNumberKeyword";
   return isNumber ? ": number" : null;
 }

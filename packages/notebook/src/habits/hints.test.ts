@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { problemOfError } from "../syntax-problem.ts";
+import { describeSyntaxError } from "../syntax-problem.ts";
 import { parseProgram } from "../syntax.ts";
-import { languageHints, withExpectedTypes } from "./index.ts";
+import { findLanguageHints, addExpectedTypes } from "./index.ts";
 
 const others = [
   "const { send, broadcast } = effects(); type State = { votes: string[] }; const sum = () => 0;",
 ];
 const hintsIn = (body: string) =>
-  languageHints(
+  findLanguageHints(
     `let sold = false; function f(x: string, a: readonly string[], b: number[], state) {\n${body}\n}`,
     { others },
   );
@@ -183,7 +183,7 @@ it("an f-string is not taken for a missing comma", () => {
   try {
     parseProgram(source);
   } catch (error) {
-    expect(problemOfError(error, source, "cell")).toMatchObject({
+    expect(describeSyntaxError(error, source, "cell")).toMatchObject({
       message: "TypeScript has no f-strings.",
       hint: null,
     });
@@ -195,14 +195,14 @@ describe("in services", () => {
   const waiting = "async function wait() { await new Promise((resolve) => setTimeout(resolve, 50)); }";
 
   it("async functions and timers are correct, whichever cell has the import", () => {
-    expect(languageHints(waiting)).toHaveLength(2);
-    expect(languageHints(`${services}\n${waiting}`)).toEqual([]);
-    expect(languageHints(waiting, { others: [services] })).toEqual([]);
+    expect(findLanguageHints(waiting)).toHaveLength(2);
+    expect(findLanguageHints(`${services}\n${waiting}`)).toEqual([]);
+    expect(findLanguageHints(waiting, { others: [services] })).toEqual([]);
   });
 
   const sleep = "const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));";
   const hintsInAsync = (body: string) =>
-    languageHints(`async function get(url) {\n${body}\n}`, { others: [services, sleep] });
+    findLanguageHints(`async function get(url) {\n${body}\n}`, { others: [services, sleep] });
 
   it.each([
     "const response = fetch(url).catch(() => null);\nif (response?.ok) return 1;",
@@ -243,7 +243,7 @@ describe("in services", () => {
   ])("the names are the reader's own in %s", (body) => expect(hintsInAsync(body)).toEqual([]));
 
   const hintsInMethod = (body: string, parameters = "kind") =>
-    languageHints(
+    findLanguageHints(
       `class Shop { host = ""; async start() { this.host = await fetch("a"); } async get(${parameters}) {\n${body}\n} }`,
       { others: [services] },
     );
@@ -276,7 +276,7 @@ describe("in services", () => {
   );
 
   it("a missing sleep is replaced by a timer, not by an effect", () =>
-    expect(languageHints("const wait = () => sleep(50);", { others: [services] })).toMatchObject([
+    expect(findLanguageHints("const wait = () => sleep(50);", { others: [services] })).toMatchObject([
       { message: expect.stringContaining("setTimeout(resolve, ms)") },
     ]));
 });
@@ -291,7 +291,7 @@ describe("in an answer that waits for the methods of a parameter", () => {
     start: "async function auction(room: Room) { return best([]); }",
   };
   const hintsAfterBids = (body: string, ending = "return best(bids);") =>
-    languageHints(
+    findLanguageHints(
       `async function auction(room) { const bids = await room.collectBids(9);\n${body}\n${ending} }`,
       surroundings,
     );
@@ -360,7 +360,7 @@ describe("in an answer that waits for the methods of a parameter", () => {
 it("a node's memory is no hidden state, but its other mistakes get hints", () => {
   const source = "const used = new Set();\nconst redeem = (id) => used.add(len(id));";
   const messages = (isNodeMemory: boolean) =>
-    languageHints(source, { isNodeMemory })
+    findLanguageHints(source, { isNodeMemory })
       .map(({ message }) => message)
       .join();
   expect(messages(false)).toContain("hidden state");
@@ -371,10 +371,8 @@ it("a node's memory is no hidden state, but its other mistakes get hints", () =>
 describe("the types of the initial code", () => {
   it("apply to an answer without types", () => {
     const start = "const f = (a: string[]) => true;";
-    expect(withExpectedTypes("function f(list) {\n}", start)).toBe(
-      "function f(list: string[]): boolean {\n}",
-    );
-    expect(languageHints('const f = (list) => "x" in list;', { start })).toHaveLength(1);
+    expect(addExpectedTypes("function f(list) {\n}", start)).toBe("function f(list: string[]): boolean {\n}");
+    expect(findLanguageHints('const f = (list) => "x" in list;', { start })).toHaveLength(1);
   });
 
   it.each([
@@ -383,7 +381,7 @@ describe("the types of the initial code", () => {
     "const f = (a: string): string => a;",
     "const f = (",
   ])("leave %s alone", (answer) => {
-    expect(withExpectedTypes(answer, 'import type { Id } from "ids"; const f = (a: Id): Id => a;')).toBe(
+    expect(addExpectedTypes(answer, 'import type { Id } from "ids"; const f = (a: Id): Id => a;')).toBe(
       answer,
     );
   });

@@ -1,17 +1,17 @@
-import { type Position, positionOf } from "../syntax.ts";
+import { type Position, getPosition } from "../syntax.ts";
 import { blockRules } from "./blocks.ts";
 import { collectionRules } from "./collections.ts";
 import { conditionRules } from "./conditions.ts";
 import { effectRules } from "./effects.ts";
-import { withExpectedTypes } from "./expected-types.ts";
-import { functionRules, hiddenState, lostResult } from "./functions.ts";
+import { addExpectedTypes } from "./expected-types.ts";
+import { functionRules, checkHiddenState, createLostResultRule } from "./functions.ts";
 import { numberRules } from "./numbers.ts";
 import { promiseRules } from "./promises.ts";
 import { recordRules } from "./records.ts";
 import { requestRules } from "./requests.ts";
 import { stringRules } from "./strings.ts";
-import { hintsInText } from "./text.ts";
-import { treeOf } from "./tree.ts";
+import { findHintsInText } from "./text.ts";
+import { parseTree } from "./tree.ts";
 import { variableRules } from "./variables.ts";
 import { vocabularyRules } from "./vocabulary.ts";
 
@@ -47,15 +47,15 @@ const rules = [
 ];
 
 /** The hints for a source, in the order of its lines. Each appears once for a line. The source may have syntax errors. */
-export function languageHints(source: string, surroundings: Surroundings = {}): LanguageHint[] {
+export function findLanguageHints(source: string, surroundings: Surroundings = {}): LanguageHint[] {
   const { others = [], start = "", isNodeMemory = false } = surroundings;
-  const hints: LanguageHint[] = hintsInText(source);
-  const tree = treeOf(withExpectedTypes(source, start), others);
-  const applicable = [...rules, lostResult(start), ...(isNodeMemory ? [] : [hiddenState])];
+  const hints: LanguageHint[] = findHintsInText(source);
+  const tree = parseTree(addExpectedTypes(source, start), others);
+  const applicable = [...rules, createLostResultRule(start), ...(isNodeMemory ? [] : [checkHiddenState])];
   for (const node of tree?.nodes ?? [])
     for (const rule of applicable) {
       const found = rule(node, tree!);
-      if (found) hints.push({ ...positionOf(node), ...found });
+      if (found) hints.push({ ...getPosition(node), ...found });
     }
   const distinct = new Map(hints.toReversed().map((hint) => [`${hint.line} ${hint.message}`, hint]));
   return [...distinct.values()].sort((a, b) => a.line - b.line || a.column - b.column);

@@ -1,3 +1,3 @@
 /** Recognizes mistakes that come from habits in Python or Java, and says what to write in TypeScript. */
-export { withExpectedTypes } from "./expected-types.ts";
-export { type LanguageHint, languageHints } from "./hints.ts";
+export { addExpectedTypes } from "./expected-types.ts";
+export { type LanguageHint, findLanguageHints } from "./hints.ts";

@@ -1,137 +1,140 @@
 /** Promises that are used as if they were their results. */
-import { child, children, nameOf, type Node } from "../syntax.ts";
-import { promisedTypeOf } from "./signatures.ts";
+import { getChild, getChildren, getName, type Node } from "../syntax.ts";
+import { findPromisedType } from "./signatures.ts";
 import {
-  ancestorsOf,
-  certain,
-  fieldOf,
+  getAncestors,
+  createCertainHint,
+  getFieldName,
   isFunction,
-  likely,
-  memberAround,
-  methodOf,
-  nodesIn,
-  operatorOf,
-  parentOf,
-  partOf,
-  resultsOf,
+  createLikelyHint,
+  findClassMember,
+  getMethodName,
+  collectNodes,
+  getOperator,
+  getParent,
+  getDescendant,
+  findReturnedValues,
   type Rule,
   type Tree,
-  usesOf,
-  valueOf,
+  findUses,
+  getInitialValue,
 } from "./tree.ts";
 
 const chains = /^(then|catch|finally)$/;
 
 /** The `b` of `this.b`; an empty string for other nodes. */
-const ownFieldOf = (node: Node | null): string =>
-  partOf(node, "object")?.type === "ThisExpression" ? fieldOf(node) : "";
+const getOwnFieldName = (node: Node | null): string =>
+  getDescendant(node, "object")?.type === "ThisExpression" ? getFieldName(node) : "";
 
 /** The function that `this.name()` calls. */
-function ownMethodOf(call: Node): Node | null {
-  const name = ownFieldOf(child(call, "callee"));
-  return name === "" ? null : partOf(memberAround(call, name) ?? null, "value");
+function findOwnMethod(call: Node): Node | null {
+  const name = getOwnFieldName(getChild(call, "callee"));
+  return name === "" ? null : getDescendant(findClassMember(call, name) ?? null, "value");
 }
 
 /** Whether the caller goes on to use a field that the called method sets. */
 function isNeededLater(call: Node, caller: Node): boolean {
-  const method = ownMethodOf(call);
+  const method = findOwnMethod(call);
   if (method === null) return false;
-  const assignments = nodesIn(method).filter(({ type }) => type === "AssignmentExpression");
-  const fields = new Set(assignments.map((assignment) => ownFieldOf(child(assignment, "left"))));
-  return nodesIn(caller).some(
-    (use) => ownFieldOf(use) !== "" && fields.has(ownFieldOf(use)) && use.start > call.start,
+  const assignments = collectNodes(method).filter(({ type }) => type === "AssignmentExpression");
+  const fields = new Set(assignments.map((assignment) => getOwnFieldName(getChild(assignment, "left"))));
+  return collectNodes(caller).some(
+    (use) => getOwnFieldName(use) !== "" && fields.has(getOwnFieldName(use)) && use.start > call.start,
   );
 }
 
 /** The name of the called function, if it is known to return a promise. */
-function promisingName(call: Node, tree: Tree): string | null {
+function getAsyncCalleeName(call: Node, tree: Tree): string | null {
   if (call.type !== "CallExpression") return null;
-  const callee = child(call, "callee")!;
-  const method = methodOf(call);
-  if (chains.test(method)) return promisingName(child(callee, "object")!, tree);
-  if (returnsPromise(ownMethodOf(call))) return method;
-  if (promisedTypeOf(call, tree) !== null) return method || nameOf(callee);
-  if (/^(json|text)$/.test(method)) return children(call, "arguments").length === 0 ? method : null;
-  if (nameOf(child(callee, "object")) === "Promise")
+  const callee = getChild(call, "callee")!;
+  const method = getMethodName(call);
+  if (chains.test(method)) return getAsyncCalleeName(getChild(callee, "object")!, tree);
+  if (returnsPromise(findOwnMethod(call))) return method;
+  if (findPromisedType(call, tree) !== null) return method || getName(callee);
+  if (/^(json|text)$/.test(method)) return getChildren(call, "arguments").length === 0 ? method : null;
+  if (getName(getChild(callee, "object")) === "Promise")
     return /^(all|allSettled|any|race)$/.test(method) ? `Promise.${method}` : null;
-  const declaration = tree.declarationOf(callee);
+  const declaration = tree.findDeclaration(callee);
   const isPromising =
-    declaration === null ? nameOf(callee) === "fetch" : returnsPromise(valueOf(declaration));
-  return isPromising ? nameOf(callee) : null;
+    declaration === null ? getName(callee) === "fetch" : returnsPromise(getInitialValue(declaration));
+  return isPromising ? getName(callee) : null;
 }
 
 function returnsPromise(func: Node | null): boolean {
   if (func === null || !isFunction(func) || func["generator"]) return false;
   return (
     func["async"] === true ||
-    resultsOf(func).some((result) => /^(Promise|fetch)$/.test(nameOf(child(result, "callee"))))
+    findReturnedValues(func).some((result) => /^(Promise|fetch)$/.test(getName(getChild(result, "callee"))))
   );
 }
 
 /** Whether the code reads a field of this expression, tests it or computes with it. */
 function isUsedAsResult(use: Node): boolean {
-  const parent = parentOf(use)!;
-  if (parent["object"] === use) return !chains.test(fieldOf(parent));
-  if (parent["init"] === use) return child(parent, "id")!.type.endsWith("Pattern");
+  const parent = getParent(use)!;
+  if (parent["object"] === use) return !chains.test(getFieldName(parent));
+  if (parent["init"] === use) return getChild(parent, "id")!.type.endsWith("Pattern");
   if (parent.type === "TSNonNullExpression") return isUsedAsResult(parent);
   return (
-    parent["test"] === use || parent.type === "SpreadElement" || /^([-+*/!]|[<>]=?)$/.test(operatorOf(parent))
+    parent["test"] === use ||
+    parent.type === "SpreadElement" ||
+    /^([-+*/!]|[<>]=?)$/.test(getOperator(parent))
   );
 }
 
 /** The uses of the variable that receives this value. */
-function laterUsesOf(value: Node, tree: Tree): Node[] {
-  const parent = parentOf(value)!;
-  if (parent["init"] === value) return usesOf(child(parent, "id")!, tree);
-  const variable = operatorOf(parent) === "=" ? tree.declarationOf(child(parent, "left")!) : null;
-  return variable === null ? [] : usesOf(variable, tree);
+function findLaterUses(value: Node, tree: Tree): Node[] {
+  const parent = getParent(value)!;
+  if (parent["init"] === value) return findUses(getChild(parent, "id")!, tree);
+  const variable = getOperator(parent) === "=" ? tree.findDeclaration(getChild(parent, "left")!) : null;
+  return variable === null ? [] : findUses(variable, tree);
 }
 
 /** A variable that is awaited later holds a promise on purpose, and may be tested for having one. */
-const isAwaited = (use: Node): boolean => parentOf(use)?.type === "AwaitExpression";
+const isAwaited = (use: Node): boolean => getParent(use)?.type === "AwaitExpression";
 
 /** Code that passes promises around on purpose also has to unpack them somewhere. */
 const unpacksPromises = (tree: Tree): boolean =>
   tree.nodes.some(
     (node) =>
-      nameOf(node) === "Promise" ||
-      chains.test(fieldOf(node)) ||
+      getName(node) === "Promise" ||
+      chains.test(getFieldName(node)) ||
       node["await"] === true ||
       (isAwaited(node) && node.type !== "CallExpression"),
   );
 
-const isArgument = (use: Node): boolean => children(parentOf(use)!, "arguments").includes(use);
+const isArgument = (use: Node): boolean => getChildren(getParent(use)!, "arguments").includes(use);
 
-const missingAwait: Rule = (node, tree) => {
-  const name = tree.hasServices ? promisingName(node, tree) : null;
+const checkMissingAwait: Rule = (node, tree) => {
+  const name = tree.hasServices ? getAsyncCalleeName(node, tree) : null;
   if (name === null) return null;
-  const uses = laterUsesOf(node, tree);
+  const uses = findLaterUses(node, tree);
   const isPassedOn = [node, ...uses].some(isArgument) && !unpacksPromises(tree);
   if (isPassedOn || isUsedAsResult(node) || (uses.some(isUsedAsResult) && !uses.some(isAwaited)))
-    return likely(
+    return createLikelyHint(
       `\`${name}\` returns a promise, which this code uses as if it were the result. Wait for the result first: \`const result = await …\`.`,
     );
-  const isDropped = parentOf(node)!.type === "ExpressionStatement" && !chains.test(methodOf(node));
-  const caller = ancestorsOf(node).find(isFunction);
+  const isDropped = getParent(node)!.type === "ExpressionStatement" && !chains.test(getMethodName(node));
+  const caller = getAncestors(node).find(isFunction);
   if (!isDropped || caller?.["async"] !== true) return null;
-  const remark = isNeededLater(node, caller) ? certain : likely;
-  return remark(
+  const createHint = isNeededLater(node, caller) ? createCertainHint : createLikelyHint;
+  return createHint(
     `Nothing waits for \`${name}\`, so the code goes on at once. To wait, write \`await\` before the call.`,
   );
 };
 
-const uncaughtPromise: Rule = (node, tree) => {
-  const name = tree.hasServices && parentOf(node)?.type === "ReturnStatement" && promisingName(node, tree);
-  if (!name || methodOf(node) === "catch") return null;
+const checkUncaughtPromise: Rule = (node, tree) => {
+  const name =
+    tree.hasServices && getParent(node)?.type === "ReturnStatement" && getAsyncCalleeName(node, tree);
+  if (!name || getMethodName(node) === "catch") return null;
   const isTried = (block: Node) =>
-    parentOf(block)?.["block"] === block && Boolean(parentOf(block)!["handler"]);
-  const around = ancestorsOf(node).find((one) => isFunction(one) || isTried(one));
+    getParent(block)?.["block"] === block && Boolean(getParent(block)!["handler"]);
+  const around = getAncestors(node).find((one) => isFunction(one) || isTried(one));
   return (
     around?.type === "BlockStatement" &&
-    likely(
+    createLikelyHint(
       `This \`return\` leaves the \`try\` before \`${name}\` has finished, so \`catch\` misses its error. Write \`return await\`.`,
     )
   );
 };
 
-export const promiseRules = [missingAwait, uncaughtPromise];
+export const promiseRules = [checkMissingAwait, checkUncaughtPromise];

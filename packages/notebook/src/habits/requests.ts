@@ -1,37 +1,45 @@
 /** Habits from Python's library `requests`, which `fetch` silently ignores. */
-import { child, nameOf } from "../syntax.ts";
-import { certain, fieldOf, likely, parentOf, partOf, type Rule } from "./tree.ts";
-import { table } from "./vocabulary.ts";
+import { getChild, getName } from "../syntax.ts";
+import {
+  createCertainHint,
+  getFieldName,
+  createLikelyHint,
+  getParent,
+  getDescendant,
+  type Rule,
+} from "./tree.ts";
+import { createLookup } from "./vocabulary.ts";
 
-const options = table({
+const options = createLookup({
   timeout: "signal: AbortSignal.timeout(ms)",
   "json data": "body: JSON.stringify(value)",
 });
 
 /** How the options of `fetch` say what this keyword says in Python. */
-export const fetchOption = (keyword: string): string => options.get(keyword) ?? `${keyword}: …`;
+export const translateFetchOption = (keyword: string): string => options.get(keyword) ?? `${keyword}: …`;
 
-const foreignOption: Rule = (node, tree) => {
-  const name = node.type === "Property" && !node["computed"] ? nameOf(child(node, "key")) : "";
+const checkForeignOption: Rule = (node, tree) => {
+  const name = node.type === "Property" && !node["computed"] ? getName(getChild(node, "key")) : "";
   if (!tree.hasServices || !options.has(name)) return null;
   const message = `\`fetch\` ignores the option \`${name}\`. Write \`${options.get(name)}\`.`;
-  const callee = partOf(parentOf(parentOf(node)), "callee");
-  if (nameOf(callee) === "fetch" && tree.declarationOf(callee!) === null) return certain(message);
+  const callee = getDescendant(getParent(getParent(node)), "callee");
+  if (getName(callee) === "fetch" && tree.findDeclaration(callee!) === null)
+    return createCertainHint(message);
   // Options often reach `fetch` through a variable or a helper.
-  const isUnread = tree.named(name).every((use) => parentOf(parentOf(use))?.type === "ObjectExpression");
-  return name === "timeout" && isUnread && callee?.type !== "MemberExpression" && likely(message);
+  const isUnread = tree.named(name).every((use) => getParent(getParent(use))?.type === "ObjectExpression");
+  return name === "timeout" && isUnread && callee?.type !== "MemberExpression" && createLikelyHint(message);
 };
 
-const fields = table({
+const fields = createLookup({
   "status_code statusCode": "response.status",
   raise_for_status: 'if (!response.ok) throw new Error("message")',
 });
 
-const foreignField: Rule = (node, tree) => {
-  const name = fieldOf(node);
+const checkForeignField: Rule = (node, tree) => {
+  const name = getFieldName(node);
   if (!tree.hasServices || !fields.has(name)) return null;
-  const isOwn = tree.named(name).some((use) => parentOf(use)!["key"] === use);
-  return !isOwn && likely(`A response has no \`${name}\`. Write \`${fields.get(name)}\`.`);
+  const isOwn = tree.named(name).some((use) => getParent(use)!["key"] === use);
+  return !isOwn && createLikelyHint(`A response has no \`${name}\`. Write \`${fields.get(name)}\`.`);
 };
 
-export const requestRules = [foreignOption, foreignField];
+export const requestRules = [checkForeignOption, checkForeignField];

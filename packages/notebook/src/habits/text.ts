@@ -84,16 +84,16 @@ const quoteInText = /"\w/;
 /** Longer lines are data, and the patterns would take long on them. */
 const longestLine = 500;
 
-export function hintsInText(source: string): LanguageHint[] {
-  const blanked = source.replace(literals, blank);
-  const errorLine = lineOfError(source);
-  const hasClass = /\bclass\b/.test(blanked);
-  const lines = blanked.split("\n");
+export function findHintsInText(source: string): LanguageHint[] {
+  const masked = source.replace(literals, maskLiteral);
+  const errorLine = findErrorLine(source);
+  const hasClass = /\bclass\b/.test(masked);
+  const lines = masked.split("\n");
   return lines.flatMap((text, index) => {
     if (text.length > longestLine) return [];
     const [code = "", comment = ""] = text.split("//");
     const line = index + 1;
-    const searched = withoutHashComment(code, hasClass);
+    const searched = stripHashComment(code, hasClass);
     const applicable = line === errorLine && !quoteInText.test(searched) ? syntax : [];
     const hints = applicable.flatMap(([pattern, message]) => {
       const column = searched.search(pattern) + 1;
@@ -115,7 +115,7 @@ const bodyInBraces = "Put the body of a function in braces, without a colon: `fu
 const hasColonForBody = (code: string, nextLine: string): boolean =>
   /^\s*(async )?function\b.*\):\s*$/.test(code) && !/^\s*[|]/.test(nextLine);
 
-function blank(literal: string): string {
+function maskLiteral(literal: string): string {
   if (literal.startsWith("//")) return literal;
   if (literal.startsWith('"""')) return literal.replace(/[^\n]/g, "‴");
   if (literal.startsWith("/*")) return literal.replace(/[^\n]/g, " ");
@@ -123,7 +123,7 @@ function blank(literal: string): string {
 }
 
 /** Keeps only the `#` of a comment. In a class, `#name` is a private field. */
-const withoutHashComment = (code: string, hasClass: boolean): string =>
+const stripHashComment = (code: string, hasClass: boolean): string =>
   (hasClass ? code.replaceAll(/#(?=\w)/g, "_") : code).replace(/#.*/, "#");
 
 /** A comment such as `majority(3) // 2` only notes a result. A division goes on like code, or halves a variable. */
@@ -137,7 +137,7 @@ function isDivision(code: string, comment: string): boolean {
   );
 }
 
-function lineOfError(source: string): number | null {
+function findErrorLine(source: string): number | null {
   try {
     parseProgram(source);
     return null;

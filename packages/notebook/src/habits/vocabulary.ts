@@ -1,25 +1,25 @@
 /** Names from the standard libraries of Python and Java. */
-import { child, children, nameOf, type Node } from "../syntax.ts";
-import { kindOf } from "./kinds.ts";
+import { getChild, getChildren, getName, type Node } from "../syntax.ts";
+import { inferKind } from "./kinds.ts";
 import {
-  ancestorsOf,
-  certain,
-  fieldOf,
+  getAncestors,
+  createCertainHint,
+  getFieldName,
   isLabel,
-  likely,
-  memberAround,
-  methodOf,
-  parentOf,
-  partOf,
+  createLikelyHint,
+  findClassMember,
+  getMethodName,
+  getParent,
+  getDescendant,
   type Rule,
-  valueOf,
+  getInitialValue,
 } from "./tree.ts";
 
 /** A key of `entries` lists several names with the same replacement. */
-export const table = (entries: Readonly<Record<string, string>>): ReadonlyMap<string, string> =>
+export const createLookup = (entries: Readonly<Record<string, string>>): ReadonlyMap<string, string> =>
   new Map(Object.entries(entries).flatMap(([names, code]) => names.split(" ").map((name) => [name, code])));
 
-const globals = table({
+const globals = createLookup({
   None: "null",
   True: "true",
   False: "false",
@@ -51,48 +51,50 @@ const globals = table({
     'new Error("message")',
 });
 
-const foreignName: Rule = (node, tree) => {
-  const name = node.type === "Identifier" ? nameOf(node) : "";
+const checkForeignName: Rule = (node, tree) => {
+  const name = node.type === "Identifier" ? getName(node) : "";
   const isTimer = /^(setTimeout|setInterval|sleep|Thread)$/.test(name);
-  if (!(globals.has(name) || isTimer) || isLabel(node) || tree.declarationOf(node) !== null) return null;
+  if (!(globals.has(name) || isTimer) || isLabel(node) || tree.findDeclaration(node) !== null) return null;
   if (isTimer && tree.hasServices)
     return (
       !name.startsWith("set") &&
-      certain(
+      createCertainHint(
         `There is no \`${name}\` here. Write \`await new Promise((resolve) => setTimeout(resolve, ms))\`.`,
       )
     );
   if (isTimer)
-    return certain(
+    return createCertainHint(
       `There is no \`${name}\` here, because time is simulated. Return the result at once. A handler can wait by returning a \`setTimer\` effect.`,
     );
   // A lowercase name that is not called is more likely a forgotten variable.
-  const isMeant = /^[A-Z]|^math$/.test(name) || parentOf(node)!["callee"] === node;
-  return isMeant && certain(`TypeScript has no \`${name}\`. Write \`${replacementOf(node)}\`.`);
+  const isMeant = /^[A-Z]|^math$/.test(name) || getParent(node)!["callee"] === node;
+  return (
+    isMeant && createCertainHint(`TypeScript has no \`${name}\`. Write \`${suggestReplacement(node)}\`.`)
+  );
 };
 
 /** The replacement of a foreign name, which fits the arguments of its call. */
-function replacementOf(node: Node): string {
-  const name = nameOf(node);
-  const given = parentOf(node)!["callee"] === node ? children(parentOf(node)!, "arguments") : [];
+function suggestReplacement(node: Node): string {
+  const name = getName(node);
+  const given = getParent(node)!["callee"] === node ? getChildren(getParent(node)!, "arguments") : [];
   if (/^(min|max)$/.test(name) && given.length > 1) return `Math.${name}(a, b)`;
-  if (name === "len" && given[0]?.type === "Identifier") return `${nameOf(given[0])}.length`;
+  if (name === "len" && given[0]?.type === "Identifier") return `${getName(given[0])}.length`;
   return globals.get(name)!;
 }
 
-const foreignStatement: Rule = (node, tree) =>
-  nameOf(node) === "pass" &&
-  parentOf(node)!.type === "ExpressionStatement" &&
-  tree.declarationOf(node) === null &&
-  certain("TypeScript has no `pass`. To do nothing, leave the braces empty: `{}`.");
+const checkForeignStatement: Rule = (node, tree) =>
+  getName(node) === "pass" &&
+  getParent(node)!.type === "ExpressionStatement" &&
+  tree.findDeclaration(node) === null &&
+  createCertainHint("TypeScript has no `pass`. To do nothing, leave the braces empty: `{}`.");
 
-const moduleFunctions = table({
+const moduleFunctions = createLookup({
   "json.dumps": "JSON.stringify(value)",
   "json.loads": "JSON.parse(text)",
   "random.random": "Math.random()",
 });
 
-const serviceFunctions = table({
+const serviceFunctions = createLookup({
   "time.sleep asyncio.sleep": "await new Promise((resolve) => setTimeout(resolve, ms))",
   "time.time": "Date.now() / 1000",
   "asyncio.gather": "await Promise.all([a, b])",
@@ -101,41 +103,41 @@ const serviceFunctions = table({
   "uuid.uuid4": "crypto.randomUUID()",
 });
 
-const foreignModule: Rule = (node, tree) => {
-  if (fieldOf(node) === "") return null;
-  const module = child(node, "object")!;
-  const name = `${nameOf(module)}.${fieldOf(node)}`;
+const checkForeignModule: Rule = (node, tree) => {
+  if (getFieldName(node) === "") return null;
+  const module = getChild(node, "object")!;
+  const name = `${getName(module)}.${getFieldName(node)}`;
   const code = moduleFunctions.get(name) ?? (tree.hasServices ? serviceFunctions.get(name) : undefined);
   return (
     code !== undefined &&
-    tree.declarationOf(module) === null &&
-    certain(`TypeScript has no \`${name}\`. Write \`${code}\`.`)
+    tree.findDeclaration(module) === null &&
+    createCertainHint(`TypeScript has no \`${name}\`. Write \`${code}\`.`)
   );
 };
 
-const joinOnSeparator: Rule = (node) =>
-  methodOf(node) === "join" &&
-  typeof partOf(node, "callee", "object")!["value"] === "string" &&
-  certain('`join` is a method of the array, and takes the separator: `list.join(", ")`.');
+const checkJoinOnSeparator: Rule = (node) =>
+  getMethodName(node) === "join" &&
+  typeof getDescendant(node, "callee", "object")!["value"] === "string" &&
+  createCertainHint('`join` is a method of the array, and takes the separator: `list.join(", ")`.');
 
-const selfForThis: Rule = (node, tree) => {
-  const field = fieldOf(node);
-  const object = child(node, "object");
-  if (field === "" || nameOf(object) !== "self") return null;
+const checkSelf: Rule = (node, tree) => {
+  const field = getFieldName(node);
+  const object = getChild(node, "object");
+  if (field === "" || getName(object) !== "self") return null;
   const advice = `Write \`this.${field}\` instead of \`self.${field}\`.`;
-  const declaration = tree.declarationOf(object!);
+  const declaration = tree.findDeclaration(object!);
   if (declaration === null)
-    return ancestorsOf(node).some(({ type }) => type === "ClassBody") && certain(advice);
-  const isParameter = parentOf(parentOf(declaration))?.type === "MethodDefinition";
+    return getAncestors(node).some(({ type }) => type === "ClassBody") && createCertainHint(advice);
+  const isParameter = getParent(getParent(declaration))?.type === "MethodDefinition";
   return (
     isParameter &&
-    partOf(declaration, "typeAnnotation") === null &&
-    memberAround(node, field) !== undefined &&
-    certain(`A method needs no parameter \`self\`. ${advice}`)
+    getDescendant(declaration, "typeAnnotation") === null &&
+    findClassMember(node, field) !== undefined &&
+    createCertainHint(`A method needs no parameter \`self\`. ${advice}`)
   );
 };
 
-const listMethods = table({
+const listMethods = createLookup({
   "append add": "[...list, item]",
   "extend addAll": "[...list, ...others]",
   contains: "list.includes(item)",
@@ -150,9 +152,12 @@ const listMethods = table({
   stream: "list.filter(…).map(…)",
 });
 
-const mutatingMethods = table({ "append add": "list.push(item)", "extend addAll": "list.push(...others)" });
+const mutatingMethods = createLookup({
+  "append add": "list.push(item)",
+  "extend addAll": "list.push(...others)",
+});
 
-const otherMethods = table({
+const otherMethods = createLookup({
   equals: "a === b",
   containsKey: "key in record",
   getOrDefault: "record[key] ?? fallback",
@@ -165,39 +170,39 @@ const otherMethods = table({
   strip: "text.trim()",
 });
 
-const foreignMethod: Rule = (node, tree) => {
-  const method = methodOf(node);
+const checkForeignMethod: Rule = (node, tree) => {
+  const method = getMethodName(node);
   if (!listMethods.has(method) && !otherMethods.has(method)) return null;
-  const receiver = partOf(node, "callee", "object")!;
-  const known = kindOf(receiver, tree);
+  const receiver = getDescendant(node, "callee", "object")!;
+  const known = inferKind(receiver, tree);
   // The `append` of headers and of search parameters takes two arguments.
-  const seemsArray = /^(append|extend)$/.test(method) && children(node, "arguments").length === 1;
+  const seemsArray = /^(append|extend)$/.test(method) && getChildren(node, "arguments").length === 1;
   const kind = known ?? (seemsArray ? "array" : null);
   const isList = kind === "array" || kind === "string";
   // The state of a handler is frozen, but a list that the code has just made is not.
   const mayChange =
     kind === "array" &&
-    (tree.hasServices || valueOf(tree.declarationOf(receiver))?.type === "ArrayExpression");
+    (tree.hasServices || getInitialValue(tree.findDeclaration(receiver))?.type === "ArrayExpression");
   const forList = (mayChange && mutatingMethods.get(method)) || listMethods.get(method);
   const code =
-    method === "equals" && (kind === "array" || nameOf(receiver) === "Arrays")
+    method === "equals" && (kind === "array" || getName(receiver) === "Arrays")
       ? "a.length === b.length && a.every((item, i) => item === b[i])"
       : (otherMethods.get(method) ?? (isList ? forList : undefined));
-  const isOwn = tree.named(method).some((name) => parentOf(name)!["key"] === name);
-  const isImported = parentOf(tree.declarationOf(receiver))?.type.startsWith("Import") === true;
+  const isOwn = tree.named(method).some((name) => getParent(name)!["key"] === name);
+  const isImported = getParent(tree.findDeclaration(receiver))?.type.startsWith("Import") === true;
   if (code === undefined || isOwn || isImported) return null;
   const inPlace = mayChange ? undefined : mutatingMethods.get(method);
   const alternative =
     inPlace === undefined ? "" : ` for a new list, or \`${inPlace}\` if this one may change`;
-  const remark = isList && known !== null ? certain : likely;
-  return remark(`There is no method \`${method}()\`. Write \`${code}\`${alternative}.`);
+  const createHint = isList && known !== null ? createCertainHint : createLikelyHint;
+  return createHint(`There is no method \`${method}()\`. Write \`${code}\`${alternative}.`);
 };
 
 export const vocabularyRules = [
-  foreignName,
-  foreignStatement,
-  foreignModule,
-  selfForThis,
-  foreignMethod,
-  joinOnSeparator,
+  checkForeignName,
+  checkForeignStatement,
+  checkForeignModule,
+  checkSelf,
+  checkForeignMethod,
+  checkJoinOnSeparator,
 ];

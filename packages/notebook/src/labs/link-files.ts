@@ -3,7 +3,7 @@ import { isOfLabAnswer } from "../exercises/lab.ts";
 import type { Import } from "../imports.ts";
 import type { CellText } from "../private-names.ts";
 import type { CellProblem } from "../rules.ts";
-import { readModule, replaced, type Module } from "./read-module.ts";
+import { readModule, replaceRange, type Module } from "./read-module.ts";
 
 /** `cell` is the path of the file. */
 export type FileProblem = CellProblem & { readonly cell: string };
@@ -22,11 +22,11 @@ export type Resolve = (module: string, importer: string) => string;
 export const isRelative = ({ module }: Import): boolean => /^\.\.?\//.test(module);
 
 /** The path that a relative import means. Like TypeScript, it accepts `./log`, `./log.js` and `./log.ts`. */
-export const pathOf: Resolve = (module, importer) =>
-  `${joinedPath(module, importer).replace(/\.[jt]s$/, "")}.ts`;
+export const resolveImportPath: Resolve = (module, importer) =>
+  `${joinPath(module, importer).replace(/\.[jt]s$/, "")}.ts`;
 
 /** A relative path, seen from the importer's folder. */
-export function joinedPath(module: string, importer: string): string {
+export function joinPath(module: string, importer: string): string {
   const parts = importer.split("/").slice(0, -1);
   for (const part of module.split("/"))
     if (part === ".." && parts.length > 0 && parts.at(-1) !== "..") parts.pop();
@@ -35,16 +35,16 @@ export function joinedPath(module: string, importer: string): string {
 }
 
 /** These files and all that they import, each after its imports; or the first problem. */
-export function filesNeededBy(
+export function collectFiles(
   entries: readonly string[],
   files: Readonly<Record<string, string>>,
-  resolve: Resolve = pathOf,
+  resolve: Resolve = resolveImportPath,
 ): Map<string, Module> | FileProblem {
-  return modulesNeededBy(entries, Object.keys(files), (path) => readModule(files[path]!), resolve);
+  return collectModules(entries, Object.keys(files), (path) => readModule(files[path]!), resolve);
 }
 
-/** Like `filesNeededBy`, for the files with these `paths`, some of which may have been read before. */
-export function modulesNeededBy<Read extends Outline>(
+/** Like `collectFiles`, for the files with these `paths`, some of which may have been read before. */
+export function collectModules<Read extends Outline>(
   entries: readonly string[],
   paths: readonly string[],
   read: (path: string) => Read | CellProblem,
@@ -68,7 +68,8 @@ export function modulesNeededBy<Read extends Outline>(
             : "Correct the path. Files outside the lab, and its answers, cannot be imported.",
         };
       // Like TypeScript, drop an import that brings no values, so that two files of an answer can share types.
-      if (isOfLabAnswer(path) && statement.names.length > 0 && valuesIn(statement).length === 0) continue;
+      if (isOfLabAnswer(path) && statement.names.length > 0 && filterValueImports(statement).length === 0)
+        continue;
       if ([...importers, path].includes(target))
         return {
           ...at,
@@ -78,7 +79,7 @@ export function modulesNeededBy<Read extends Outline>(
       const problem = add(target, [...importers, path]);
       if (problem !== null) return problem;
       const { exports } = modules.get(target)!;
-      const missing = valuesIn(statement).find(
+      const missing = filterValueImports(statement).find(
         ({ imported }) => imported !== "*" && !exports.includes(imported),
       );
       if (missing !== undefined)
@@ -94,32 +95,32 @@ export function modulesNeededBy<Read extends Outline>(
   return entries.map((path) => add(path, [])).find((problem) => problem !== null) ?? modules;
 }
 
-const valuesIn = ({ names }: Import) => names.filter(({ isTypeOnly }) => !isTypeOnly);
+const filterValueImports = ({ names }: Import) => names.filter(({ isTypeOnly }) => !isTypeOnly);
 
 /** The start of the names through which the cells of files are linked. */
 export const exportsPrefix = "exports$";
 
 /** The only name that the cell of a file shares: an object with its exports. */
-export const exportsName = (path: string): string =>
+export const toExportsName = (path: string): string =>
   `${exportsPrefix}${path.replace(/\W/g, (sign) => `$${sign.charCodeAt(0)}$`)}`;
 
 /** The cell of a file. Its relative imports become constants, which read the objects that the cells of other files share. */
-export function cellOf(path: string, { source, cell }: Outline, resolve: Resolve): CellText {
+export function createFileCell(path: string, { source, cell }: Outline, resolve: Resolve): CellText {
   const linked = cell.imports.filter(isRelative).reduceRight((text, statement) => {
-    const from = exportsName(resolve(statement.module, path));
-    const definitions = valuesIn(statement).map(
+    const from = toExportsName(resolve(statement.module, path));
+    const definitions = filterValueImports(statement).map(
       ({ imported, local }) => `const ${local} = ${from}${imported === "*" ? "" : `.${imported}`};`,
     );
-    return replaced(text, statement, definitions.join(""));
+    return replaceRange(text, statement, definitions.join(""));
   }, source);
   return {
     id: path,
-    source: `${linked} const ${exportsName(path)} = _exports;`,
+    source: `${linked} const ${toExportsName(path)} = _exports;`,
     privateNames: [
       ...cell.declares.map(({ name }) => name),
       ...cell.imports
         .filter(isRelative)
-        .flatMap(valuesIn)
+        .flatMap(filterValueImports)
         .map(({ local }) => local),
     ],
   };

@@ -1,6 +1,6 @@
 /** The further files of an answer, which only the command can read. Their ids are described at `isOfLabAnswer`. */
-import { isOfLabAnswer, labAnswer, suppliedFiles, type LabTests } from "../exercises/lab.ts";
-import { isRelative, joinedPath, pathOf, type Resolve } from "./link-files.ts";
+import { isOfLabAnswer, labAnswer, listSuppliedFiles, type LabTests } from "../exercises/lab.ts";
+import { isRelative, joinPath, resolveImportPath, type Resolve } from "./link-files.ts";
 import { readModule } from "./read-module.ts";
 
 export type OwnFiles = {
@@ -11,21 +11,21 @@ export type OwnFiles = {
 };
 
 /** The files that an import of an answer may mean, in TypeScript's order. A supplied file is always the lab's own. */
-function candidatesOf(tests: LabTests, module: string, importer: string): string[] {
+function listCandidates(tests: LabTests, module: string, importer: string): string[] {
   const from = importer.replace(/^\.\//, "");
-  const inLab = pathOf(module, from);
-  if (suppliedFiles(tests).some(([path]) => path === inLab)) return [inLab];
-  const path = `./${joinedPath(module, from)}`;
+  const inLab = resolveImportPath(module, from);
+  if (listSuppliedFiles(tests).some(([path]) => path === inLab)) return [inLab];
+  const path = `./${joinPath(module, from)}`;
   if (/\.m?[jt]s$/.test(path)) return [path.replace(/js$/, "ts"), path];
   return [".ts", ".js", "/index.ts", "/index.js"].map((ending) => path + ending);
 }
 
 /** Resolves the imports of the answer's files among these files, and those of the lab's files within the lab. */
-export const resolverOf =
+export const createResolver =
   (tests: LabTests, own: OwnFiles | undefined): Resolve =>
   (module, importer) => {
-    if (own === undefined || !isOfLabAnswer(importer)) return pathOf(module, importer);
-    const candidates = candidatesOf(tests, module, importer);
+    if (own === undefined || !isOfLabAnswer(importer)) return resolveImportPath(module, importer);
+    const candidates = listCandidates(tests, module, importer);
     const found = candidates.find((id) => id === own.main || Object.hasOwn(own.texts, id));
     return found === own.main ? labAnswer : (found ?? candidates[0]!);
   };
@@ -43,9 +43,9 @@ export function readOwnFiles(
   const texts = new Map([[main, answer]]);
   for (const [importer, text] of texts) {
     const parsed = readModule(text);
-    if ("message" in parsed) continue; // `stageRequest` reports it
+    if ("message" in parsed) continue; // `createStageRequest` reports it
     for (const { module } of parsed.cell.imports.filter(isRelative))
-      for (const id of candidatesOf(tests, module, importer).filter(isOfLabAnswer)) {
+      for (const id of listCandidates(tests, module, importer).filter(isOfLabAnswer)) {
         const found = texts.get(id) ?? read(id);
         if (found === null) continue;
         texts.set(id, found);

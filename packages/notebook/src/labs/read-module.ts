@@ -1,9 +1,9 @@
-import { boundByStatements } from "../bindings.ts";
+import { findBlockBindings } from "../bindings.ts";
 import { parseCell, parseCode, type Cell } from "../parse-cell.ts";
 import type { CellProblem } from "../rules.ts";
-import { problemOfError } from "../syntax-problem.ts";
-import { child, children, nameOf, parseProgram, positionOf, type Node } from "../syntax.ts";
-import { remembering } from "./remembering.ts";
+import { describeSyntaxError } from "../syntax-problem.ts";
+import { getChild, getChildren, getName, parseProgram, getPosition, type Node } from "../syntax.ts";
+import { memoize } from "./memoize.ts";
 
 /** A TypeScript module in the form of a cell. */
 export type Module = {
@@ -16,33 +16,36 @@ export type Module = {
 
 /** Reads a module, or returns the reason why it cannot run as a cell. */
 export function readModule(text: string): Module | CellProblem {
-  return moduleOf(text);
+  return parseModuleCached(text);
 }
 
-const moduleOf = remembering(parseModule);
+const parseModuleCached = memoize(parseModule);
 
 function parseModule(text: string): Module | CellProblem {
   let statements: readonly Node[];
   try {
-    statements = children(parseProgram(text), "body");
+    statements = getChildren(parseProgram(text), "body");
   } catch (error) {
-    return problemOfError(error, text, "file");
+    return describeSyntaxError(error, text, "file");
   }
-  const bindings = boundByStatements(statements.map((one) => child(one, "declaration") ?? one));
+  const bindings = findBlockBindings(statements.map((one) => getChild(one, "declaration") ?? one));
   const values = new Set(bindings.filter(({ kind }) => kind !== "type").map(({ name }) => name));
   const exported = new Map<string, string>();
   let source = text;
   for (const statement of statements.filter(({ type }) => type.startsWith("Export"))) {
     const isOfTypes = statement["exportKind"] === "type";
-    if (child(statement, "source") !== null && !isOfTypes) return { ...positionOf(statement), ...reexport };
-    const declaration = child(statement, "declaration");
-    const isAnonymous = statement.type === "ExportDefaultDeclaration" && child(declaration!, "id") === null;
+    if (getChild(statement, "source") !== null && !isOfTypes)
+      return { ...getPosition(statement), ...reexport };
+    const declaration = getChild(statement, "declaration");
+    const isAnonymous =
+      statement.type === "ExportDefaultDeclaration" && getChild(declaration!, "id") === null;
     const keywords = /^export(\s+default\b)?/.exec(text.slice(statement.start))![0];
     const end = declaration === null ? statement.end : statement.start + keywords.length;
-    source = replaced(source, { start: statement.start, end }, isAnonymous ? ";let _default=" : ";");
+    source = replaceRange(source, { start: statement.start, end }, isAnonymous ? ";let _default=" : ";");
     if (isAnonymous) exported.set("default", "_default");
     else if (!isOfTypes)
-      for (const [name, local] of namesIn(statement)) if (values.has(local)) exported.set(name, local);
+      for (const [name, local] of findExportedNames(statement))
+        if (values.has(local)) exported.set(name, local);
   }
   const fields = [...exported].map(([name, local]) => `${JSON.stringify(name)}: ${local}`);
   source += `\n;const _exports = { ${fields.join(", ")} };`;
@@ -57,18 +60,18 @@ const reexport = {
 };
 
 /** The exported and the local name of everything that a statement exports. */
-function namesIn(statement: Node): (readonly [string, string])[] {
+function findExportedNames(statement: Node): (readonly [string, string])[] {
   const isDefault = statement.type === "ExportDefaultDeclaration";
-  const declared = boundByStatements(children(statement, "declaration"));
-  const listed = children(statement, "specifiers").filter((one) => one["exportKind"] !== "type");
+  const declared = findBlockBindings(getChildren(statement, "declaration"));
+  const listed = getChildren(statement, "specifiers").filter((one) => one["exportKind"] !== "type");
   return [
     ...declared.map(({ name }) => [isDefault ? "default" : name, name] as const),
-    ...listed.map((one) => [nameOf(child(one, "exported")), nameOf(child(one, "local"))] as const),
+    ...listed.map((one) => [getName(getChild(one, "exported")), getName(getChild(one, "local"))] as const),
   ];
 }
 
 /** Replaces a part of a source and keeps its lines. If the new text fits into the part's first line, all offsets stay too. */
-export function replaced(
+export function replaceRange(
   source: string,
   { start, end }: { start: number; end: number },
   text: string,

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { notebook } from "../notebook.ts";
+import { createNotebook } from "../notebook.ts";
 import { outlineTests } from "./outlined-tests.ts";
 import { readOwnFiles } from "./own-files.ts";
-import { stageRequest } from "./stage-request.ts";
+import { createStageRequest } from "./stage-request.ts";
 
 const files = {
   "supplied/one.ts": "export const one = 1; export type One = 1;",
   "checks.ts": 'import { one } from "./supplied/one.ts"; const own = one; export const checks = () => own;',
 };
 const tests = { imports: ["lightcone/simulation"], exports: ["node"], files, budget: 1 };
-const request = (answer: string) => stageRequest(tests, "checks.ts", answer);
+const request = (answer: string) => createStageRequest(tests, "checks.ts", answer);
 const withNode = (code: string) => `export const node = 1;\n${code}`;
 
 test.each([
@@ -35,7 +35,7 @@ test.each([
 ])("a module becomes a cell with the same lines: %s", (answer) => {
   const linked = request(answer);
   if ("error" in linked) throw new Error(linked.error.message);
-  expect(notebook(linked.chain).problems).toEqual([]);
+  expect(createNotebook(linked.chain).problems).toEqual([]);
   const { source } = linked.chain.find(({ id }) => id === "answer")!;
   expect(source.split("\n")).toHaveLength(answer.split("\n").length + 1);
 });
@@ -75,7 +75,7 @@ test("the files of an answer become cells, apart from the lab's files of the sam
   };
   const answer = 'import { node } from "./checks"; export { node }; export type Node = number;';
   const own = readOwnFiles(tests, "./main.ts", answer, (id) => disk[id] ?? null);
-  const { chain } = stageRequest(tests, "checks.ts", answer, {}, own);
+  const { chain } = createStageRequest(tests, "checks.ts", answer, {}, own);
   expect(chain.slice(0, -1).map(({ id }) => id)).toEqual([
     "./../up.js",
     "./checks.ts",
@@ -83,7 +83,7 @@ test("the files of an answer become cells, apart from the lab's files of the sam
     "supplied/one.ts",
     "checks.ts",
   ]);
-  expect(notebook(chain).problems).toEqual([]);
+  expect(createNotebook(chain).problems).toEqual([]);
 });
 
 test.each([
@@ -103,7 +103,7 @@ test.each([
   "exports$checks$46$ts.checks;",
 ])("the names that link files are no way around the imports: %s", (code) => {
   const narrow = { ...tests, imports: ["lightcone/simulation: effects"] };
-  expect(stageRequest(narrow, "checks.ts", withNode(code)).error?.message).toContain("are reserved");
+  expect(createStageRequest(narrow, "checks.ts", withNode(code)).error?.message).toContain("are reserved");
 });
 
 test.each([
@@ -113,5 +113,5 @@ test.each([
 ])("files that were read in advance give the same request or error for %s", (code) => {
   const outlined = JSON.parse(JSON.stringify(outlineTests(tests)));
   expect(Object.keys(outlined.files)).toEqual(["supplied/one.ts"]);
-  expect(stageRequest(outlined, "checks.ts", withNode(code))).toEqual(request(withNode(code)));
+  expect(createStageRequest(outlined, "checks.ts", withNode(code))).toEqual(request(withNode(code)));
 });

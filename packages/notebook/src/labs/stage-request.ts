@@ -1,23 +1,23 @@
-import { forbiddenImport, isOfTypes } from "../allowed-imports.ts";
-import { testId } from "../exercises/environment.ts";
-import { labAnswer, suppliedFiles, type LabTests, type SeedChoice } from "../exercises/lab.ts";
+import { findForbiddenImport, isOfTypes } from "../allowed-imports.ts";
+import { toTestId } from "../exercises/environment.ts";
+import { labAnswer, listSuppliedFiles, type LabTests, type SeedChoice } from "../exercises/lab.ts";
 import type { CellText } from "../private-names.ts";
 import type { CellProblem } from "../rules.ts";
-import { impliedImports } from "./implied-imports.ts";
+import { listImpliedImports } from "./implied-imports.ts";
 import {
-  cellOf,
-  exportsName,
+  createFileCell,
+  toExportsName,
   exportsPrefix,
   isRelative,
-  modulesNeededBy,
-  pathOf,
+  collectModules,
+  resolveImportPath,
   type FileProblem,
 } from "./link-files.ts";
 import type { OutlinedTests } from "./outlined-tests.ts";
-import { resolverOf, type OwnFiles } from "./own-files.ts";
+import { createResolver, type OwnFiles } from "./own-files.ts";
 import { readModule, type Module } from "./read-module.ts";
-import { remembering } from "./remembering.ts";
-import { sharedVariable } from "./shared-variable.ts";
+import { memoize } from "./memoize.ts";
+import { findSharedVariable } from "./shared-variable.ts";
 
 /** A request for the runtime, or the error that prevents the run. */
 export type StageRequest =
@@ -28,7 +28,7 @@ export type StageRequest =
  * The request that judges an answer by the file `checks` of one stage. The page, the command and `grade` all run this.
  * Without `own`, the answer must be one file.
  */
-export function stageRequest(
+export function createStageRequest(
   tests: LabTests,
   checks: string,
   answer: string,
@@ -40,39 +40,39 @@ export function stageRequest(
     const module = readModule(text);
     if ("message" in module) return { error: { ...module, kind: "syntax", cell } };
     const problem =
-      (own ? null : furtherFile(tests, module)) ??
-      importProblem(tests, module) ??
-      reservedName(module) ??
-      (cell === labAnswer ? missingExport(tests, module) : null) ??
-      (impliedImports(tests).length > 0 ? sharedByServices : sharedByNodes)(module.source);
+      (own ? null : checkFurtherFiles(tests, module)) ??
+      checkImports(tests, module) ??
+      checkReservedNames(module) ??
+      (cell === labAnswer ? checkExports(tests, module) : null) ??
+      (listImpliedImports(tests).length > 0 ? sharedByServices : sharedByNodes)(module.source);
     if (problem !== null) return { error: { ...problem, kind: "name", cell } };
   }
-  const resolve = resolverOf(tests, own);
+  const resolve = createResolver(tests, own);
   const { files, outlines = {} }: OutlinedTests = tests;
   const texts: Readonly<Record<string, string>> = { ...files, ...written };
   const read = (path: string) => outlines[path] ?? readModule(texts[path]!);
-  const modules = modulesNeededBy([labAnswer, checks], Object.keys({ ...outlines, ...texts }), read, resolve);
+  const modules = collectModules([labAnswer, checks], Object.keys({ ...outlines, ...texts }), read, resolve);
   if ("message" in modules) return { error: { ...modules, kind: "name" } };
   const source = `import { judge } from "lightcone/checkers/judge";
-judge(${exportsName(checks)}.checks(${exportsName(labAnswer)}), ${JSON.stringify({ stopAtFailure: true, ...seeds })});`;
+judge(${toExportsName(checks)}.checks(${toExportsName(labAnswer)}), ${JSON.stringify({ stopAtFailure: true, ...seeds })});`;
   return {
     chain: [
-      ...[...modules].map(([path, each]) => cellOf(path, each, resolve)),
-      { id: testId(labAnswer), source },
+      ...[...modules].map(([path, each]) => createFileCell(path, each, resolve)),
+      { id: toTestId(labAnswer), source },
     ],
     seed: 1,
     budget: Math.ceil(tests.budget * Math.max(1, seeds.seedFactor ?? 1)),
   };
 }
 
-const sharedByNodes = remembering(sharedVariable);
-const sharedByServices = remembering((source) => sharedVariable(source, { isService: true }));
+const sharedByNodes = memoize(findSharedVariable);
+const sharedByServices = memoize((source) => findSharedVariable(source, { isService: true }));
 
-function furtherFile(tests: LabTests, { source, cell }: Module): CellProblem | null {
-  const supplied = suppliedFiles(tests).map(([path]) => path);
+function checkFurtherFiles(tests: LabTests, { source, cell }: Module): CellProblem | null {
+  const supplied = listSuppliedFiles(tests).map(([path]) => path);
   const statement = cell.imports
     .filter((each) => isRelative(each) && !isOfTypes(each, source))
-    .find(({ module }) => !supplied.includes(pathOf(module, labAnswer)));
+    .find(({ module }) => !supplied.includes(resolveImportPath(module, labAnswer)));
   if (statement === undefined) return null;
   const listed = supplied.map((path) => `"./${path}"`).join(", ");
   return {
@@ -83,11 +83,11 @@ function furtherFile(tests: LabTests, { source, cell }: Module): CellProblem | n
   };
 }
 
-function importProblem(tests: LabTests, { source, cell }: Module): CellProblem | null {
+function checkImports(tests: LabTests, { source, cell }: Module): CellProblem | null {
   const packages = cell.imports.filter((statement) => !isRelative(statement));
-  return forbiddenImport(source, packages, [
+  return findForbiddenImport(source, packages, [
     ...tests.imports,
-    ...suppliedFiles(tests).map(([path]) => `./${path}`),
+    ...listSuppliedFiles(tests).map(([path]) => `./${path}`),
   ]);
 }
 
@@ -95,7 +95,7 @@ function importProblem(tests: LabTests, { source, cell }: Module): CellProblem |
  * The names that link files would give an answer the lab's other files. An import under such a name would count as unused
  * here, although the linked cell uses it.
  */
-function reservedName({ cell }: Module): CellProblem | null {
+function checkReservedNames({ cell }: Module): CellProblem | null {
   const imported = cell.imports.flatMap(({ names }) => names.map((each) => ({ ...each, name: each.local })));
   const use = [...imported, ...cell.references].find(({ name }) => name.startsWith(exportsPrefix));
   if (use === undefined) return null;
@@ -107,7 +107,7 @@ function reservedName({ cell }: Module): CellProblem | null {
   };
 }
 
-function missingExport(tests: LabTests, { exports, cell }: Module): CellProblem | null {
+function checkExports(tests: LabTests, { exports, cell }: Module): CellProblem | null {
   const name = tests.exports.find((needed) => !exports.includes(needed));
   if (name === undefined) return null;
   const declared = cell.declares.find((one) => one.name === name);

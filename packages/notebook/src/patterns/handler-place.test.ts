@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { outlineOf, placeOfHandler } from "./handler-place.ts";
+import { outlineSource, locateHandler } from "./handler-place.ts";
 
 const source = `
 // onMessage: { Ack( is only said here }
@@ -24,34 +24,34 @@ test.each<[readonly string[], number, number]>([
   [["onMessage", "Ping"], 8, 5],
   [["onMessage", "Ack"], 12, 5],
 ])("%j is on line %i", (handler, line, column) => {
-  expect(placeOfHandler(source, handler)).toEqual({ line, column });
+  expect(locateHandler(source, handler)).toEqual({ line, column });
 });
 
 test("returns null for a handler that the source does not have", () => {
-  expect(placeOfHandler(source, ["onMessage", "Pong"])).toBeNull();
-  expect(placeOfHandler(source, ["onRequest"])).toBeNull();
-  expect(placeOfHandler("onMessage: other", ["onMessage", "Ack"])).toBeNull();
+  expect(locateHandler(source, ["onMessage", "Pong"])).toBeNull();
+  expect(locateHandler(source, ["onRequest"])).toBeNull();
+  expect(locateHandler("onMessage: other", ["onMessage", "Ack"])).toBeNull();
 });
 
 test("finds the handlers that replace those of a spread record", () => {
   const changed = "const mine = {\n  ...raft,\n  onMessage: { ...raft.onMessage, RequestVote: always },\n};";
-  expect(placeOfHandler(changed, ["onMessage", "RequestVote"])).toEqual({ line: 3, column: 35 });
-  expect(placeOfHandler(changed, ["onMessage", "RequestVoteReply"])).toBeNull();
+  expect(locateHandler(changed, ["onMessage", "RequestVote"])).toEqual({ line: 3, column: 35 });
+  expect(locateHandler(changed, ["onMessage", "RequestVoteReply"])).toBeNull();
 });
 
 test("takes the last of several protocols in a cell, and accepts incomplete code", () => {
   const two = "const a = { onTimer: { t() {} } };\nconst b = { onTimer: { t() {} } };";
-  expect(placeOfHandler(two, ["onTimer", "t"])).toEqual({ line: 2, column: 24 });
-  expect(placeOfHandler("onTimer: { t(", ["onTimer", "t"])).toEqual({ line: 1, column: 12 });
+  expect(locateHandler(two, ["onTimer", "t"])).toEqual({ line: 2, column: 24 });
+  expect(locateHandler("onTimer: { t(", ["onTimer", "t"])).toEqual({ line: 1, column: 12 });
 });
 
 test("finds the handler of a choice, and a whole record", () => {
   const coin = "({ onChoice: { toss() {} } })";
-  expect(placeOfHandler(coin, ["onChoice", "toss"])).toEqual({ line: 1, column: 16 });
-  expect(placeOfHandler(coin, ["onChoice"])).toEqual({ line: 1, column: 4 });
+  expect(locateHandler(coin, ["onChoice", "toss"])).toEqual({ line: 1, column: 16 });
+  expect(locateHandler(coin, ["onChoice"])).toEqual({ line: 1, column: 4 });
 });
 
 test("the outline has no definition from a comment or a template", () => {
   const source = "/*\nconst old = 1;\n*/\nconst text = `\nlet it be`;";
-  expect(outlineOf(source).map(({ name }) => name)).toEqual(["text"]);
+  expect(outlineSource(source).map(({ name }) => name)).toEqual(["text"]);
 });

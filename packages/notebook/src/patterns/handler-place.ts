@@ -1,5 +1,5 @@
-import { withoutLongText, withoutText } from "./blanked.ts";
-import { placeAt, type Place } from "./place.ts";
+import { maskCommentsAndTemplates, maskCommentsAndStrings } from "./mask.ts";
+import { toPlace, type Place } from "./place.ts";
 
 type Named = Place & { readonly name: string };
 
@@ -8,16 +8,16 @@ type Named = Place & { readonly name: string };
  * Null if there is none. It uses patterns, not a parser: of several such records it takes the last, which is usually
  * the one that the cell runs.
  */
-export function placeOfHandler(source: string, handler: readonly string[]): Place | null {
-  const code = withoutText(source);
-  const keys = handler.length === 1 ? keysIn(code) : handlersIn(code);
+export function locateHandler(source: string, handler: readonly string[]): Place | null {
+  const code = maskCommentsAndStrings(source);
+  const keys = handler.length === 1 ? findKeys(code) : findHandlers(code);
   const found = keys.findLast(({ name, at }) => name === handler.join(".") && isInRecord(code, at));
-  return found === undefined ? null : placeAt(source, found.at);
+  return found === undefined ? null : toPlace(source, found.at);
 }
 
 /** The names that a source defines in lines without indentation. */
-const definitionsIn = (source: string): Named[] =>
-  withoutLongText(source)
+const findDefinitions = (source: string): Named[] =>
+  maskCommentsAndTemplates(source)
     .split("\n")
     .flatMap((text, at) => {
       const [, keyword, name] =
@@ -26,18 +26,21 @@ const definitionsIn = (source: string): Named[] =>
     });
 
 /** The definitions and the handlers of a source, in their order. */
-export function outlineOf(source: string): Named[] {
-  const handlers = handlersIn(withoutText(source)).map(({ name, at }) => ({ name, ...placeAt(source, at) }));
-  return [...definitionsIn(source), ...handlers].sort((a, b) => a.line - b.line);
+export function outlineSource(source: string): Named[] {
+  const handlers = findHandlers(maskCommentsAndStrings(source)).map(({ name, at }) => ({
+    name,
+    ...toPlace(source, at),
+  }));
+  return [...findDefinitions(source), ...handlers].sort((a, b) => a.line - b.line);
 }
 
 /** All handlers, with names such as `init` and `onMessage.Ack`, and their offsets. */
-function handlersIn(code: string): Key[] {
-  return keysIn(code).flatMap((key) => {
+function findHandlers(code: string): Key[] {
+  return findKeys(code).flatMap((key) => {
     if (["init", "onRestart", "onRequest"].includes(key.name)) return isInRecord(code, key.at) ? [key] : [];
-    const start = ["onMessage", "onTimer", "onChoice"].includes(key.name) ? recordAt(code, key) : null;
+    const start = ["onMessage", "onTimer", "onChoice"].includes(key.name) ? findRecordStart(code, key) : null;
     if (start === null) return [];
-    return keysIn(outermost(code, start)).map(({ name, at }) => ({
+    return findKeys(maskNestedBrackets(code, start)).map(({ name, at }) => ({
       name: `${key.name}.${name}`,
       at: start + at,
     }));
@@ -47,14 +50,14 @@ function handlersIn(code: string): Key[] {
 type Key = { readonly name: string; readonly at: number };
 
 /** The words that look like keys of a record: `name(`, `name:`, `"name":`, or `name` alone. */
-const keysIn = (code: string): Key[] =>
+const findKeys = (code: string): Key[] =>
   [...code.matchAll(/(?:^|[{,])\s*["']?([\w$-]+)["']?(?=\s*[(:,}])/dg)].map((match) => ({
     name: match[1]!,
     at: match.indices![1]![0],
   }));
 
 /** The offset of the brace that opens the value of a key, which may be in a variable; null if the value is not a record. */
-function recordAt(code: string, { name, at }: Key): number | null {
+function findRecordStart(code: string, { name, at }: Key): number | null {
   const [written = "", value = name] = /^\w+["']?\s*:\s*(\{|\w+)/.exec(code.slice(at)) ?? [];
   if (value === "{") return at + written.length - 1;
   const variable = new RegExp(`\\bconst ${value}\\b[^=]*=\\s*\\{`).exec(code);
@@ -62,11 +65,11 @@ function recordAt(code: string, { name, at }: Key): number | null {
 }
 
 /** The record that starts at an offset, with spaces in place of everything in further brackets. */
-function outermost(code: string, start: number): string {
+function maskNestedBrackets(code: string, start: number): string {
   let text = "{";
   for (let at = start + 1, depth = 1; at < code.length && depth > 0; at++) {
     text += depth === 1 ? code[at] : " ";
-    depth += step(code[at]!);
+    depth += getDepthChange(code[at]!);
   }
   return text;
 }
@@ -77,12 +80,12 @@ function isInRecord(code: string, offset: number): boolean {
   let depth = 0;
   while (at > 0 && depth <= 0) {
     at--;
-    depth += step(code[at]!);
+    depth += getDepthChange(code[at]!);
   }
   return code[at] === "{";
 }
 
-function step(character: string): number {
+function getDepthChange(character: string): number {
   if ("{([".includes(character)) return 1;
   return "})]".includes(character) ? -1 : 0;
 }

@@ -1,9 +1,9 @@
-import { tokens, type Token } from "./tokens.ts";
+import { tokenize, type Token } from "./tokens.ts";
 
 /** The tokens of each line. A comment or a text may continue over several lines. */
-export function linesOf(source: string): Token[][] {
+export function tokenizeLines(source: string): Token[][] {
   const lines: Token[][] = [[]];
-  for (const { kind, text } of tokens(source))
+  for (const { kind, text } of tokenize(source))
     text.split("\n").forEach((part, place) => {
       if (place > 0) lines.push([]);
       if (part !== "") lines.at(-1)!.push({ kind, text: part });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { tokens } from "./tokens.ts";
+import { tokenize } from "./tokens.ts";
 
 const code = fc.stringMatching(/^[\w\s"'`/*\\${}().=;<>-]*$/);
 
@@ -9,7 +9,7 @@ test("the tokens of any text, joined, are the text", () => {
     fc.property(
       fc.oneof(code, fc.string()),
       (text) =>
-        tokens(text)
+        tokenize(text)
           .map((token) => token.text)
           .join("") === text,
     ),
@@ -18,7 +18,7 @@ test("the tokens of any text, joined, are the text", () => {
 
 test("finds each kind of token", () => {
   const source = `const rate = simulate(monitor, { nodes: 3, until: null }); // "no" string\nclass A extends B {}`;
-  const colored = tokens(source).filter(({ kind }) => kind !== "plain");
+  const colored = tokenize(source).filter(({ kind }) => kind !== "plain");
   expect(colored.map(({ kind, text }) => `${kind} ${text}`)).toEqual([
     "keyword const",
     "function simulate",
@@ -41,11 +41,11 @@ test.each([
   ["/* never ends", "comment"],
   ["1_000.5", "literal"],
 ])("%j is one %s", (text, kind) => {
-  expect(tokens(text)).toEqual([{ kind, text }]);
+  expect(tokenize(text)).toEqual([{ kind, text }]);
 });
 
 const coloredIn = (source: string) =>
-  tokens(source).flatMap(({ kind, text }) => (kind === "plain" ? [] : `${kind} ${text}`));
+  tokenize(source).flatMap(({ kind, text }) => (kind === "plain" ? [] : `${kind} ${text}`));
 
 test("the expressions in a template are code, also with braces and templates of their own", () => {
   expect(coloredIn("`a ${f({ b: `c${1}` })} d` + 2")).toEqual([
@@ -75,12 +75,12 @@ test("from, type and of are keywords only in their statements, and a division is
 });
 
 test("parts of words, and members named like keywords, stay plain", () => {
-  expect(tokens("newest.delete returned $if").every(({ kind }) => kind === "plain")).toBe(true);
+  expect(tokenize("newest.delete returned $if").every(({ kind }) => kind === "plain")).toBe(true);
 });
 
 test("the text after ten thousand tokens is plain and complete", () => {
   const text = "1+".repeat(50_000);
-  const found = tokens(text);
+  const found = tokenize(text);
   expect(found.length).toBe(10_002);
   expect(found.at(-1)).toEqual({ kind: "plain", text: text.slice(10_001) });
 });
@@ -88,7 +88,7 @@ test("the text after ten thousand tokens is plain and complete", () => {
 test("a long text of opening quotes and comments takes only linear time", () => {
   const text = "/*\"'`(".repeat(20_000);
   expect(
-    tokens(text)
+    tokenize(text)
       .map((token) => token.text)
       .join(""),
   ).toBe(text);

@@ -3,14 +3,14 @@ export type TokenKind = "plain" | "comment" | "string" | "literal" | "keyword" |
 
 export type Token = { readonly kind: TokenKind; readonly text: string };
 
-const oneOf = (words: string) => `(?:${words.replaceAll(" ", "|")})`;
+const toAlternatives = (words: string) => `(?:${words.replaceAll(" ", "|")})`;
 
-const reserved = oneOf(
+const reserved = toAlternatives(
   "async await break case catch class const continue delete do else enum export extends finally for function if " +
     "implements import in instanceof interface keyof let new private protected public readonly return " +
     "satisfies static super switch this throw try typeof var void while yield",
 );
-const builtInTypes = oneOf("any bigint boolean never number object string symbol unknown");
+const builtInTypes = toAlternatives("any bigint boolean never number object string symbol unknown");
 
 /** A word begins here, and is not a member. Three dots spread a value. */
 const wordStart = String.raw`(?<![\w$]|(?<!\.\.)\.)`;
@@ -30,7 +30,9 @@ const kinds: readonly (readonly [Exclude<TokenKind, "plain">, readonly string[]]
   ],
   [
     "literal",
-    [String.raw`${wordStart}(?:\d[\w.]*|${oneOf("true false null undefined NaN Infinity")}(?![\w$]))`],
+    [
+      String.raw`${wordStart}(?:\d[\w.]*|${toAlternatives("true false null undefined NaN Infinity")}(?![\w$]))`,
+    ],
   ],
   [
     "keyword",
@@ -62,16 +64,16 @@ const mostTokens = 10_000;
  * Splits TypeScript into tokens for coloring; joined, they are the source. It uses patterns, because a grammar is too heavy for a
  * page, so it may take a constant for a type. After the `most` tokens, the rest is plain.
  */
-export function tokens(source: string, most = mostTokens): Token[] {
+export function tokenize(source: string, most = mostTokens): Token[] {
   const found: Token[] = [];
   /** For each open brace, whether it is that of a `${`. */
   const braces: boolean[] = [];
   let end = 0;
-  const plainUpTo = (start: number) => {
+  const addPlainText = (start: number) => {
     if (start > end) found.push({ kind: "plain", text: source.slice(end, start) });
   };
   const add = (kind: TokenKind, { index, 0: text }: RegExpExecArray) => {
-    plainUpTo(index);
+    addPlainText(index);
     found.push({ kind, text });
     end = index + text.length;
     code.lastIndex = end;
@@ -90,6 +92,6 @@ export function tokens(source: string, most = mostTokens): Token[] {
       if (part.groups!["opens"] !== undefined) braces.push(true);
     }
   }
-  plainUpTo(source.length);
+  addPlainText(source.length);
   return found;
 }

@@ -3,12 +3,12 @@
  * slow every run and change the messages of its errors. So an error gives only a clue, which the cell's code must confirm.
  */
 import { countAsPrint } from "../console.ts";
-import { undefinedNameIn } from "../failure.ts";
-import { errorText, isError } from "../inspect/class-name.ts";
-import { absentNameOf } from "../realm/absent.ts";
+import { findUndefinedName } from "../failure.ts";
+import { formatError, isError } from "../inspect/class-name.ts";
+import { getAbsentName } from "../realm/absent.ts";
 import type { CaughtName, RunRequest } from "../result.ts";
-import { type Frame, frameOf } from "../stack.ts";
-import { type Use, usesIn } from "./uses.ts";
+import { type Frame, findErrorFrame } from "../stack.ts";
+import { type Use, findUses } from "./uses.ts";
 
 export type CaughtNames = {
   /** Takes an error that a service has caught. */
@@ -40,8 +40,8 @@ export function openCaughtNames(
   let caughtNames: readonly CaughtName[] = [];
 
   function follow(clue: Clue): void {
-    uses ??= chain.map(usesIn);
-    const meant = useFor(clue, uses, linesAbove());
+    uses ??= chain.map(findUses);
+    const meant = matchUse(clue, uses, linesAbove());
     if (meant === undefined || found.has(meant)) return;
     found.add(meant);
     caughtNames = uses
@@ -53,7 +53,7 @@ export function openCaughtNames(
 
   return {
     add(error) {
-      const clue = listsCaughtNames ? clueIn(error) : null;
+      const clue = listsCaughtNames ? readClue(error) : null;
       if (clue === null) return;
       countAsPrint();
       try {
@@ -75,17 +75,17 @@ const notFunction = [
   /^TypeError: .*?([\p{ID_Continue}$]+) is not a (?:function|constructor)/su,
 ];
 
-function clueIn(error: unknown): Clue | null {
+function readClue(error: unknown): Clue | null {
   try {
     if (!isError(error)) return null;
-    const text = errorText(error).slice(0, 500);
-    const name = absentNameOf(error) ?? undefinedNameIn(text);
+    const text = formatError(error).slice(0, 500);
+    const name = getAbsentName(error) ?? findUndefinedName(text);
     const word = name ?? notFunction.map((pattern) => pattern.exec(text)?.[1]).find(Boolean);
     if (word === undefined) return null;
     return {
       kind: name === undefined ? "notFunction" : "undefined",
       word,
-      frame: frameOf(error, unknownCell),
+      frame: findErrorFrame(error, unknownCell),
     };
   } catch {
     return null; // reading an error may run code of the cell
@@ -93,7 +93,7 @@ function clueIn(error: unknown): Clue | null {
 }
 
 /** The place in the code that a clue means. `uses` has the order of the chain. */
-function useFor({ kind, word, frame }: Clue, uses: readonly Use[][], above: number): Use | undefined {
+function matchUse({ kind, word, frame }: Clue, uses: readonly Use[][], above: number): Use | undefined {
   // The reader's code usually comes after the code of the lesson.
   const inCells = uses[frame?.cell ?? unknownCell] ?? uses.toReversed().flat();
   const candidates = inCells.filter((use) => use.kind === kind && use.word === word);

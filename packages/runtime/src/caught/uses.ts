@@ -12,16 +12,16 @@ export type Use = CaughtName & {
 };
 
 /** The uses in the order of their lines. */
-export function usesIn(source: CellSource): Use[] {
+export function findUses(source: CellSource): Use[] {
   const result = transpile(source);
   if (!result.ok) return [];
   const { code, cell } = result.transpiled;
-  const lineAt = (offset: number) => code.slice(0, offset).split("\n").length;
-  const linesOf = ({ start, end }: Node) => {
-    const first = lineAt(start);
-    return Array.from({ length: lineAt(end) - first + 1 }, (_, place) => first + place);
+  const getLine = (offset: number) => code.slice(0, offset).split("\n").length;
+  const getLines = ({ start, end }: Node) => {
+    const first = getLine(start);
+    return Array.from({ length: getLine(end) - first + 1 }, (_, place) => first + place);
   };
-  const useOf = (kind: Use["kind"], path: readonly string[], line: number, lines = [line]): Use => ({
+  const createUse = (kind: Use["kind"], path: readonly string[], line: number, lines = [line]): Use => ({
     kind,
     name: path.join("."),
     cell: source.id,
@@ -29,45 +29,49 @@ export function usesIn(source: CellSource): Use[] {
     word: path.at(-1) ?? "",
     lines,
   });
-  const nodes = nodesIn(parseBody(code));
+  const nodes = collectNodes(parseBody(code));
   const calls = nodes.filter((node) => isNode(node["callee"]));
   const uses = [
     ...cell.references
       .filter(({ meaning }) => meaning === "value")
-      .map(({ name, line }) => useOf("undefined", [name], line)),
+      .map(({ name, line }) => createUse("undefined", [name], line)),
     ...nodes
       .filter(isAbsentMember)
-      .map((node) => useOf("undefined", pathOf(node), lineAt(node.end), linesOf(node))),
+      .map((node) => createUse("undefined", getMemberPath(node), getLine(node.end), getLines(node))),
     ...calls.map((call) =>
-      useOf("notFunction", pathOf(calleeOf(call)), lineAt(calleeOf(call).end), linesOf(call)),
+      createUse("notFunction", getMemberPath(getCallee(call)), getLine(getCallee(call).end), getLines(call)),
     ),
   ];
-  const ownErrors = new Set(calls.filter((call) => imitatesEngine(call, code)).flatMap(linesOf));
+  const ownErrors = new Set(calls.filter((call) => imitatesEngine(call, code)).flatMap(getLines));
   return uses
     .map((use) => ({ ...use, lines: use.lines.filter((line) => !ownErrors.has(line)) }))
     .sort((a, b) => a.line - b.line);
 }
 
-const nodesIn = (node: Node): Node[] => [node, ...Object.values(node).flat().filter(isNode).flatMap(nodesIn)];
+const collectNodes = (node: Node): Node[] => [
+  node,
+  ...Object.values(node).flat().filter(isNode).flatMap(collectNodes),
+];
 
-const calleeOf = (call: Node) => call["callee"] as Node;
+const getCallee = (call: Node) => call["callee"] as Node;
 
 /** Whether a call makes an error such as `new TypeError("callback is not a function")`. */
 const imitatesEngine = (call: Node, code: string): boolean =>
-  pathOf(calleeOf(call)).join(".").endsWith("Error") && code.slice(call.start, call.end).includes(" is not ");
+  getMemberPath(getCallee(call)).join(".").endsWith("Error") &&
+  code.slice(call.start, call.end).includes(" is not ");
 
 const methods = new Set([...absentMethods.values()].flat());
 
 /** Such as `text.localeCompare` or `globalThis.process`. */
 function isAbsentMember(node: Node): boolean {
   if (node.type !== "MemberExpression") return false;
-  const [last = "", owner] = pathOf(node).toReversed();
+  const [last = "", owner] = getMemberPath(node).toReversed();
   return methods.has(last) || (owner === "globalThis" && absentGlobals.has(last));
 }
 
 /** The names at the end of an expression: ["headers", "get"] for `(await call()).headers.get`. */
-function pathOf(node: Node): string[] {
+function getMemberPath(node: Node): string[] {
   if (node.type === "Identifier") return [node["name"] as string];
   if (node.type !== "MemberExpression" || node["computed"] === true) return [];
-  return [...pathOf(node["object"] as Node), (node["property"] as Node)["name"] as string];
+  return [...getMemberPath(node["object"] as Node), (node["property"] as Node)["name"] as string];
 }

@@ -1,4 +1,4 @@
-import { consoleCalls } from "../console.ts";
+import { countConsoleCalls } from "../console.ts";
 import { type Host, runChain, type RunningChain } from "../execute-chain.ts";
 import type { CellResult, RunRequest } from "../result.ts";
 import type { Answer, Pending, Work } from "./work.ts";
@@ -49,12 +49,12 @@ function beginWhole<Result>(
 ): Result {
   const { budget, suspend, spendFrom } = running;
   const before = budget.spent();
-  const calls = consoleCalls();
+  const calls = countConsoleCalls();
   spendFrom({
     spend(more, status) {
       budget.spend(more, status);
       const events = budget.spent() - before;
-      if (events < handOver || consoleCalls() !== calls) return;
+      if (events < handOver || countConsoleCalls() !== calls) return;
       leave({ done: 0, text: "", events, isForTeam: true });
       throw suspend();
     },
@@ -80,12 +80,12 @@ function begin<Result>(
   leave: Leave,
 ): Result {
   const before = budget.spent();
-  const calls = consoleCalls();
+  const calls = countConsoleCalls();
   let result = work.compute(0, 1);
   let done = 1;
   while (done < work.count) {
     const events = budget.spent() - before;
-    if (isLong(events, done / work.count, handOver) && consoleCalls() === calls) {
+    if (isLong(events, done / work.count, handOver) && countConsoleCalls() === calls) {
       leave({ done, text: work.write(result), events });
       throw suspend();
     }

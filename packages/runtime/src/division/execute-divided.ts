@@ -1,6 +1,6 @@
 import type { CellResult } from "../result.ts";
 import type { WorkerPool, PoolWorker } from "./worker-pool.ts";
-import { byTeam } from "./team.ts";
+import { runTeam } from "./team.ts";
 import type { Answer, Pending } from "./work.ts";
 
 /** The progress of a work, with its newest parts. The works of a chain are numbered from 0. */
@@ -38,19 +38,19 @@ export async function executeDivided(pool: WorkerPool, options: DividedOptions):
     while (answers.length < pending.work) answers.push("here"); // short works, which each attempt does itself
     const earlier = answers.slice();
     answers.push(
-      await (pending.isForTeam ? byTeam(pool, earlier) : divided(pending, pool, earlier, options)),
+      await (pending.isForTeam ? runTeam(pool, earlier) : divideWork(pending, pool, earlier, options)),
     );
   }
 }
 
-function divided(
+function divideWork(
   pending: Pending,
   pool: WorkerPool,
   answers: readonly Answer[],
   { budget, onWork, eventsPerPart = 100_000 }: DividedOptions,
 ): Promise<Answer> {
   const { work, count } = pending;
-  const size = sizeOf(pending, eventsPerPart, pool.size);
+  const size = estimateBatchSize(pending, eventsPerPart, pool.size);
   const texts = [pending.text];
   let { done, events } = pending;
   let next = done;
@@ -98,7 +98,7 @@ function divided(
  * The number of parts that a helper computes at a time, estimated from the cost of the first parts, so that every
  * helper gets some.
  */
-function sizeOf({ count, done, events }: Pending, eventsPerPart: number, helpers: number): number {
+function estimateBatchSize({ count, done, events }: Pending, eventsPerPart: number, helpers: number): number {
   const left = count - done;
   const wanted = Math.ceil((eventsPerPart * done) / Math.max(1, events));
   return Math.max(1, Math.ceil(left / mostSets), Math.min(wanted, Math.ceil(left / helpers)));

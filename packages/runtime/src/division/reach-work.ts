@@ -1,7 +1,7 @@
-import { consoleCalls } from "../console.ts";
+import { countConsoleCalls } from "../console.ts";
 import { type Host, runChain, type RunningChain } from "../execute-chain.ts";
 import { type Budget, openBudget } from "../meter.ts";
-import { prelude } from "../realm/prelude.ts";
+import { prepareRealm } from "../realm/prepare-realm.ts";
 import type { RunRequest } from "../result.ts";
 import type { Answer, Member, Part, Round, Work } from "./work.ts";
 
@@ -32,7 +32,7 @@ export function reachWork(request: RunRequest, host: Host, answers: readonly Ans
   });
   const helping = found as Helping | null; // the compiler does not know that the callback has run
   if (helping === null) return null;
-  const { seed, restore, remove } = host.warmRealm?.prepared ?? prelude(host.realm, request.seed);
+  const { seed, restore, remove } = host.warmRealm?.prepared ?? prepareRealm(host.realm, request.seed);
   seed("", request.seed);
   return {
     compute(from, count) {
@@ -60,14 +60,14 @@ function helpWith<Result>(
   const left = budget.limit - budget.spent();
   let calls = 0;
   const open = (): Budget => {
-    calls = consoleCalls();
+    calls = countConsoleCalls();
     const own = openBudget(left, (events, status) => host.onProgress?.(events, status));
     spendFrom(own);
     return own;
   };
-  const ended = (own: Budget, text: string | null): Part => {
+  const finishPart = (own: Budget, text: string | null): Part => {
     own.close();
-    if (consoleCalls() !== calls) return { kind: "failed" }; // the cell's own worker does the work again, and prints
+    if (countConsoleCalls() !== calls) return { kind: "failed" }; // the cell's own worker does the work again, and prints
     if (loops.endless() !== null) return { kind: "failed" }; // that worker reports the loop too
     if (own.exhaustion() !== null) return { kind: "exhausted", events: left + 1 };
     return text === null ? { kind: "failed" } : { kind: "done", text, events: own.spent() };
@@ -78,9 +78,9 @@ function helpWith<Result>(
     compute(from, count) {
       const own = open();
       try {
-        return ended(own, work.write(work.compute(from, count)));
+        return finishPart(own, work.write(work.compute(from, count)));
       } catch {
-        return ended(own, null);
+        return finishPart(own, null);
       }
     },
     play({ member, size, messages }) {
@@ -88,9 +88,9 @@ function helpWith<Result>(
       try {
         playing ??= work.join?.(member, size);
         const reply = playing?.(messages) ?? null;
-        return reply === null || typeof reply === "string" ? ended(ofTeam, reply) : reply;
+        return reply === null || typeof reply === "string" ? finishPart(ofTeam, reply) : reply;
       } catch {
-        return ended(ofTeam, null);
+        return finishPart(ofTeam, null);
       }
     },
   };

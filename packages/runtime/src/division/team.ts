@@ -6,7 +6,7 @@ import type { Answer, Part } from "./work.ts";
  * messages of all. If there is only one helper, or the team gives up, the cell's worker must do the work. It also
  * does if the budget ends, so that a partial result does not depend on the size of the team.
  */
-export async function byTeam(pool: WorkerPool, answers: readonly Answer[]): Promise<Answer> {
+export async function runTeam(pool: WorkerPool, answers: readonly Answer[]): Promise<Answer> {
   const { size } = pool;
   if (size < 2) return "here";
   const team = Array.from({ length: size }, () => pool.acquire(answers));

@@ -1,5 +1,5 @@
-import { append, uncurried } from "../pristine.ts";
-import { grouped } from "./text.ts";
+import { append, uncurryThis } from "../primordials.ts";
+import { groupDigits } from "./text.ts";
 
 /** The text of a value before it is broken into lines. */
 export type Doc = {
@@ -18,13 +18,16 @@ const width = 76;
 /** Entries without a label share a line if they are at most this long. */
 const short = 16;
 
-export const text = (content: string): Doc => ({ open: content, items: [], close: "", flat: content });
+export const createText = (content: string): Doc => ({ open: content, items: [], close: "", flat: content });
 
 /** The entry that replaces omitted entries. */
-export const more = (count: number): Item => ({ label: "", doc: text(`… ${grouped(count)} more`) });
+export const markOmitted = (count: number): Item => ({
+  label: "",
+  doc: createText(`… ${groupDigits(count)} more`),
+});
 
 /** Entries between brackets. On one line, `space` separates them from the brackets: `{ a: 1 }`, but `[1]`. */
-export function group(open: string, items: readonly Item[], close: string, space: "" | " "): Doc {
+export function createGroup(open: string, items: readonly Item[], close: string, space: "" | " "): Doc {
   let flat: string | null = open + space;
   for (let place = 0; place < items.length && flat !== null; place += 1) {
     const { label, doc } = items[place]!;
@@ -41,7 +44,7 @@ export function layout(doc: Doc, indent = 0, before = 0): string {
     return doc.flat;
   const margin = spaces(indent + 2);
   let result = doc.open;
-  const lines = linesOf(doc.items, width - indent - 2);
+  const lines = fillLines(doc.items, width - indent - 2);
   for (let place = 0; place < lines.length; place += 1) {
     const { label, doc: inner } = lines[place]!;
     const comma = place < lines.length - 1 ? "," : "";
@@ -51,11 +54,11 @@ export function layout(doc: Doc, indent = 0, before = 0): string {
 }
 
 /** Combines short entries without a label, as many as fit on a line. */
-function linesOf(items: readonly Item[], room: number): readonly Item[] {
+function fillLines(items: readonly Item[], room: number): readonly Item[] {
   const lines: Item[] = [];
   let line = "";
   const finish = () => {
-    if (line !== "") append(lines, { label: "", doc: text(line) });
+    if (line !== "") append(lines, { label: "", doc: createText(line) });
     line = "";
   };
   for (let place = 0; place < items.length; place += 1) {
@@ -69,5 +72,5 @@ function linesOf(items: readonly Item[], room: number): readonly Item[] {
   return lines;
 }
 
-const repeat = uncurried(String.prototype.repeat);
+const repeat = uncurryThis(String.prototype.repeat);
 const spaces = (count: number): string => repeat(" ", count);

@@ -1,4 +1,4 @@
-import { charCodeAt, slice } from "../pristine.ts";
+import { charCodeAt, slice } from "../primordials.ts";
 
 const digits = "0123456789abcdef";
 
@@ -8,12 +8,12 @@ export function quote(text: string): string {
   for (let at = 0; at < text.length; at += 1) {
     const code = charCodeAt(text, at);
     const isLone = code >= 0xd800 && code <= 0xdfff && !isPair(text, at);
-    quoted += isLone ? unicode(code) : (escapeOf(code) ?? text[at]!);
+    quoted += isLone ? escapeUnicode(code) : (escapeCharacter(code) ?? text[at]!);
   }
   return `${quoted}"`;
 }
 
-function escapeOf(code: number): string | null {
+function escapeCharacter(code: number): string | null {
   switch (code) {
     case 9:
       return "\\t";
@@ -26,11 +26,11 @@ function escapeOf(code: number): string | null {
     case 92:
       return "\\\\";
     default:
-      return code < 32 || code === 127 || code === 0x2028 || code === 0x2029 ? unicode(code) : null;
+      return code < 32 || code === 127 || code === 0x2028 || code === 0x2029 ? escapeUnicode(code) : null;
   }
 }
 
-const unicode = (code: number): string =>
+const escapeUnicode = (code: number): string =>
   `\\u${digits[code >> 12]}${digits[(code >> 8) & 15]}${digits[(code >> 4) & 15]}${digits[code & 15]}`;
 
 /** Whether the surrogate at this index is part of a valid pair. */
@@ -61,7 +61,7 @@ export function cut(text: string, length: number): { readonly kept: string; read
 }
 
 /** 1234567 as 1,234,567. */
-export function grouped(count: number): string {
+export function groupDigits(count: number): string {
   const text = `${count}`;
   let result = "";
   for (let at = 0; at < text.length; at += 1) {

@@ -27,7 +27,7 @@ function runMarked(...codes: string[]): unknown {
       );
     }, null);
   } catch (error) {
-    return marks.frameOf(error);
+    return marks.findFrame(error);
   }
 }
 
@@ -83,9 +83,9 @@ test("the line of an error that a cell creates names the cell, and its column ig
     const at = lines.findIndex((line) => line.includes(word));
     return { line: 3 + at + 1, column: lines[at]!.indexOf(word) + 1 };
   };
-  expect(marks.frameOf(errorAt(texts[0]!, "here"))).toEqual({ cell: 0, line: 3 + 2, column: 12 });
+  expect(marks.findFrame(errorAt(texts[0]!, "here"))).toEqual({ cell: 0, line: 3 + 2, column: 12 });
   const wrapped = { ...ofLibrary(), cause: errorAt(texts[1]!, "2;") };
-  expect(marks.frameOf(wrapped)).toEqual({ cell: 1, line: 3 + 1, column: 1 });
+  expect(marks.findFrame(wrapped)).toEqual({ cell: 1, line: 3 + 1, column: 1 });
 });
 
 test("a thrown value that is not an error has no position", () => {

@@ -9,7 +9,7 @@
  * - Each call notes its position while it runs. This also keeps WebKit from dropping the caller in a tail call.
  */
 import type { Frame } from "../stack.ts";
-import { sitesOf } from "./sites.ts";
+import { findSites } from "./sites.ts";
 
 export type Marks = {
   /** The functions that marked code calls, by their names in it. */
@@ -17,7 +17,7 @@ export type Marks = {
   /** The code of a cell with marks. `above` is the number of lines that the engine counts before it. */
   mark(code: string, place: number, above: number): string;
   /** The innermost position in a cell at which an error arose, as an engine would report it for the unmarked code. */
-  frameOf(error: unknown): Frame | null;
+  findFrame(error: unknown): Frame | null;
   /** The calls that have not returned, innermost first. After an error, these are its callers. */
   openCalls(): Frame[];
 };
@@ -66,7 +66,7 @@ export function openMarks(): Marks {
       [leave, leaving],
     ]),
     mark(code, place, above) {
-      const additions = sitesOf(code)
+      const additions = findSites(code)
         .flatMap(({ start, end, at, owner }) => [
           {
             offset: start,
@@ -75,7 +75,7 @@ export function openMarks(): Marks {
           { offset: end, text: ")" },
         ])
         .sort((a, b) => a.offset - b.offset);
-      const text = withAdditions(code, additions);
+      const text = applyAdditions(code, additions);
       const padding = nextLine;
       cells.push({ place, code, above, padding, additions, text });
       nextLine += code.split("\n").length;
@@ -91,16 +91,16 @@ export function openMarks(): Marks {
       return all
         .filter(({ cell, owner }, i) => cell !== all[i - 1]?.cell || owner !== all[i - 1]?.owner)
         .slice(0, 100)
-        .map(({ cell, at }) => frameAt(cells[cell]!, at));
+        .map(({ cell, at }) => toFrame(cells[cell]!, at));
     },
-    frameOf(error) {
+    findFrame(error) {
       try {
         const { line, cause } = error as Record<string, unknown>;
         if (count > mostMarks || typeof line !== "number") return null;
         // The kernel wraps the error of a handler that changes its state.
-        const created = createdIn(cells, error) ?? createdIn(cells, cause);
+        const created = findCreationFrame(cells, error) ?? findCreationFrame(cells, cause);
         const call = calls[open[depth - 1] ?? -1];
-        return created ?? (call === undefined ? null : frameAt(cells[call.cell]!, call.at));
+        return created ?? (call === undefined ? null : toFrame(cells[call.cell]!, call.at));
       } catch {
         return null; // reading an error may run code of the cell
       }
@@ -108,13 +108,13 @@ export function openMarks(): Marks {
   };
 }
 
-const withAdditions = (code: string, additions: readonly Addition[]): string =>
+const applyAdditions = (code: string, additions: readonly Addition[]): string =>
   additions
     .map(({ offset, text }, at) => code.slice(additions[at - 1]?.offset ?? 0, offset) + text)
     .join("") + code.slice(additions.at(-1)?.offset ?? 0);
 
 /** The position at which an error was created, if that is in a cell. Code of the library has a `sourceURL`. */
-function createdIn(cells: readonly Marked[], error: unknown): Frame | null {
+function findCreationFrame(cells: readonly Marked[], error: unknown): Frame | null {
   const { sourceURL, line, column } = Object(error) as Record<string, unknown>;
   if ((sourceURL ?? "") !== "" || typeof line !== "number" || typeof column !== "number") return null;
   const cell = cells.findLast(({ above, padding }) => line > above + padding);
@@ -123,10 +123,10 @@ function createdIn(cells: readonly Marked[], error: unknown): Frame | null {
   let offset = before.reduce((sum, { length }) => sum + length + 1, 0) + column - 1;
   for (const added of cell.additions)
     if (added.offset < offset) offset = Math.max(added.offset, offset - added.text.length);
-  return frameAt(cell, offset);
+  return toFrame(cell, offset);
 }
 
-function frameAt({ place, code, above }: Marked, offset: number): Frame {
+function toFrame({ place, code, above }: Marked, offset: number): Frame {
   const lines = code.slice(0, offset).split("\n");
   return { cell: place, line: above + lines.length, column: lines.at(-1)!.length + 1 };
 }

@@ -20,11 +20,11 @@ export type Node = { readonly type: string; readonly start: number; readonly end
  * The calls, property reads and absent globals in the body of a function. Each can become the argument of another call
  * without a change in its meaning. Outer sites come before inner ones.
  */
-export function sitesOf(code: string): Site[] {
+export function findSites(code: string): Site[] {
   const sites: Site[] = [];
   const visit = (node: Node, role: string, isLink: boolean, owner = -1) => {
     if (!isLink && isSite(node, role))
-      sites.push({ start: node.start, end: node.end, at: reportedAt(node), owner });
+      sites.push({ start: node.start, end: node.end, at: getReportedOffset(node), owner });
     for (const [key, value] of Object.entries(node)) {
       // The links of `a?.b.c()` stay together, because `?.` skips them all. In `new a.b.C()`, a call would end the name.
       const begins = node.type === "ChainExpression" || (node.type === "NewExpression" && key === "callee");
@@ -56,8 +56,8 @@ function isSite(node: Node, role: string): boolean {
   return isRead && valueRole.test(role);
 }
 
-function reportedAt(node: Node): number {
-  if (node.type === "ChainExpression") return reportedAt(node["expression"] as Node);
-  if (node.type === "CallExpression") return reportedAt(node["callee"] as Node);
+function getReportedOffset(node: Node): number {
+  if (node.type === "ChainExpression") return getReportedOffset(node["expression"] as Node);
+  if (node.type === "CallExpression") return getReportedOffset(node["callee"] as Node);
   return node.type === "MemberExpression" ? (node["property"] as Node).start : node.start;
 }

@@ -1,6 +1,6 @@
 /** Makes the loops of a cell count their rounds. The counters are local variables, so a short loop calls nothing. */
 import { isNode, type Node, parseBody } from "../locate/sites.ts";
-import { rewritten, type Transpiled } from "../transpile.ts";
+import { replaceCode, type Transpiled } from "../transpile.ts";
 import { firstRounds, watchName } from "./watch.ts";
 
 /** A text that is added before the character at this offset. It has no line break, so all lines stay. */
@@ -15,25 +15,25 @@ const next = "lightcone$next";
 const remembered = new WeakMap<Transpiled, Transpiled>();
 
 /** The same cell, with code that needs `watchLoop` under the name `watchName`. */
-export function withCountedRounds(transpiled: Transpiled): Transpiled {
-  const known = remembered.get(transpiled) ?? counted(transpiled);
+export function instrumentLoops(transpiled: Transpiled): Transpiled {
+  const known = remembered.get(transpiled) ?? addLoopCounters(transpiled);
   remembered.set(transpiled, known);
   return known;
 }
 
-function counted(transpiled: Transpiled): Transpiled {
+function addLoopCounters(transpiled: Transpiled): Transpiled {
   const { code } = transpiled;
-  const additions = /\b(for|while)\s*\(/.test(code) ? additionsTo(transpiled) : [];
+  const additions = /\b(for|while)\s*\(/.test(code) ? listAdditions(transpiled) : [];
   if (additions.length === 0) return transpiled;
   const pieces = additions.map(
     ({ offset, text }, at) => code.slice(additions[at - 1]?.offset, offset) + text,
   );
   const changes = additions.map(({ offset, text }) => [offset, offset, text.length] as const);
-  return rewritten(transpiled, pieces.join("") + code.slice(additions.at(-1)!.offset), changes);
+  return replaceCode(transpiled, pieces.join("") + code.slice(additions.at(-1)!.offset), changes);
 }
 
 /** The additions in the order of their offsets. */
-function additionsTo({ id, code }: Transpiled): Addition[] {
+function listAdditions({ id, code }: Transpiled): Addition[] {
   const additions: Addition[] = [];
   /** `start` includes the labels of a statement, which must stay next to their loop. */
   function visit(node: Node, start: number): void {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { executeChain } from "../execute-chain.ts";
 
 const during = { node: "B", handler: "onMessage.Vote", state: "{}", message: null };
@@ -16,12 +16,12 @@ function libraryWithHandlers() {
     }
   }
   return {
-    doors: () => ({ toy: { handle } }),
+    modules: () => ({ toy: { handle } }),
     present: () => null,
     runEvents: {
       reportPrint: () => null,
-      printsOf: () => null,
-      exceptionOf: () => null,
+      findPrints: () => null,
+      explainException: () => null,
       runningEvent: () => event,
     },
   };
@@ -34,7 +34,7 @@ function run(cells: Record<string, string>, loopListener?) {
 }
 
 const judged = (id: string, body: string, test = "handle(f)") =>
-  run({ [id]: `function f() {\n${body}\n}`, [testId(id)]: `import { handle } from "toy"; ${test}` });
+  run({ [id]: `function f() {\n${body}\n}`, [toTestId(id)]: `import { handle } from "toy"; ${test}` });
 
 test.each([
   [

@@ -2,10 +2,10 @@
  * Finds endless loops in two ways. A loop of an answer is stopped after a number of rounds, which is the same on every
  * machine. Any other loop may run until the host's time limit, and tells the host where it is meanwhile.
  */
-import { exerciseOfTest } from "@lightcone/notebook";
+import { parseTestId } from "@lightcone/notebook";
 import { isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
 import { inspect } from "../inspect/inspect.ts";
-import { grouped } from "../inspect/text.ts";
+import { groupDigits } from "../inspect/text.ts";
 import type { RunEvents } from "../library.ts";
 import type { CellError, FailedEvent, LongLoop } from "../result.ts";
 
@@ -55,7 +55,7 @@ export const watchLoop: Watch = Object.freeze((cell: string, line: number) => la
 
 /** Watches all loops until the next call, which includes the parts that a helper computes after its chain. */
 export function openLoopWatch({ lastCell, runEvents, listener }: Context): LoopWatch {
-  const answer = exerciseOfTest(lastCell);
+  const answer = parseTestId(lastCell);
   let endless: CellError | null = null;
   const runningEvent = () => runEvents?.runningEvent?.({ inspect }) ?? undefined;
   const isLimited = (cell: string) =>
@@ -67,10 +67,11 @@ export function openLoopWatch({ lastCell, runEvents, listener }: Context): LoopW
     const begunAt = listener?.now() ?? 0;
     let rounds = firstRounds;
     return () => {
-      if (rounds === mostRounds && isLimited(cell)) endless ??= stopped(cell, line, runningEvent());
+      if (rounds === mostRounds && isLimited(cell))
+        endless ??= describeStoppedLoop(cell, line, runningEvent());
       requireNone();
       if (listener && listener.now() - begunAt >= longMs)
-        listener.onLongLoop(long(cell, line, runningEvent()));
+        listener.onLongLoop(describeLongLoop(cell, line, runningEvent()));
       const more = rounds < mostRounds && 2 * rounds > mostRounds ? mostRounds - rounds : rounds;
       rounds += more;
       return more;
@@ -81,22 +82,22 @@ export function openLoopWatch({ lastCell, runEvents, listener }: Context): LoopW
 
 const advice = "Check that each round brings the loop closer to its end.";
 
-const handlerOf = (during: FailedEvent | undefined) =>
+const formatHandler = (during: FailedEvent | undefined) =>
   during ? ` in ${during.handler} at node ${during.node}` : "";
 
-const stopped = (cell: string, line: number, during: FailedEvent | undefined): CellError => ({
+const describeStoppedLoop = (cell: string, line: number, during: FailedEvent | undefined): CellError => ({
   kind: "timeout",
   cell,
   line,
   column: null,
-  message: `A loop${handlerOf(during)} does not end: it was stopped after ${grouped(mostRounds)} rounds.`,
+  message: `A loop${formatHandler(during)} does not end: it was stopped after ${groupDigits(mostRounds)} rounds.`,
   hint: during ? `${advice} No message arrives and no time passes while a handler runs.` : advice,
   ...(during && { during }),
 });
 
-const long = (cell: string, line: number, during: FailedEvent | undefined): LongLoop => ({
+const describeLongLoop = (cell: string, line: number, during: FailedEvent | undefined): LongLoop => ({
   cell,
   line,
-  hint: `It was last seen in the loop on line ${line}${during ? "," : ""}${handlerOf(during)}. ${advice}`,
+  hint: `It was last seen in the loop on line ${line}${during ? "," : ""}${formatHandler(during)}. ${advice}`,
   ...(during && { during }),
 });

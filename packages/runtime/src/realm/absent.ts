@@ -13,20 +13,27 @@ const noLanguage =
   "its result depends on the language of the machine. Format numbers with toFixed and dates with toISOString, and compare strings with < and >.";
 const noMachine = "what it tells differs from machine to machine.";
 
-const all = (names: string, reason: string) => names.split(" ").map((name) => [name, reason] as const);
+const assignReason = (names: string, reason: string) =>
+  names.split(" ").map((name) => [name, reason] as const);
 
 /** Globals that are absent in every realm, even if the machine has them. */
 export const absentGlobals: ReadonlyMap<string, string> = new Map([
-  ...all("fetch XMLHttpRequest WebSocket WebSocketStream WebTransport EventSource importScripts", noNetwork),
-  ...all("indexedDB caches", noStorage),
-  ...all("Worker SharedWorker BroadcastChannel SharedArrayBuffer Atomics WebAssembly", noWorkers),
-  ...all("Date performance Temporal", noClock),
-  ...all("setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate", noTimers),
-  ...all("requestAnimationFrame cancelAnimationFrame requestIdleCallback queueMicrotask scheduler", noTimers),
-  ...all("crypto", noChance),
-  ...all("WeakRef FinalizationRegistry", noCollection),
-  ...all("Intl", noLanguage),
-  ...all("navigator process", noMachine),
+  ...assignReason(
+    "fetch XMLHttpRequest WebSocket WebSocketStream WebTransport EventSource importScripts",
+    noNetwork,
+  ),
+  ...assignReason("indexedDB caches", noStorage),
+  ...assignReason("Worker SharedWorker BroadcastChannel SharedArrayBuffer Atomics WebAssembly", noWorkers),
+  ...assignReason("Date performance Temporal", noClock),
+  ...assignReason("setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate", noTimers),
+  ...assignReason(
+    "requestAnimationFrame cancelAnimationFrame requestIdleCallback queueMicrotask scheduler",
+    noTimers,
+  ),
+  ...assignReason("crypto", noChance),
+  ...assignReason("WeakRef FinalizationRegistry", noCollection),
+  ...assignReason("Intl", noLanguage),
+  ...assignReason("navigator process", noMachine),
 ]);
 
 /** Methods that depend on the language of the machine, by the name of their class. */
@@ -42,11 +49,11 @@ export const localeReason = noLanguage;
 const absentNames = new WeakMap<object, string>();
 
 /** The error that a cell gets if it uses an absent global or method. `Failure` is the `ReferenceError` of its realm. */
-export function absentError(Failure: ErrorConstructor, name: string, reason: string): Error {
+export function createAbsentError(Failure: ErrorConstructor, name: string, reason: string): Error {
   const error = new Failure(`There is no ${name} here: ${reason}`);
   absentNames.set(error, name);
   return error;
 }
 
 /** The name that such an error is about; undefined for other errors. */
-export const absentNameOf = (error: object): string | undefined => absentNames.get(error);
+export const getAbsentName = (error: object): string | undefined => absentNames.get(error);

@@ -1,5 +1,11 @@
 import { freezeDeeply } from "../freeze.ts";
-import { defineProperty, descriptorOf, ownKeys, plainProperty, standsFor } from "../pristine.ts";
+import {
+  defineProperty,
+  getOwnPropertyDescriptor,
+  ownKeys,
+  createDataDescriptor,
+  originalValueKey,
+} from "../primordials.ts";
 import { absentGlobals } from "./absent.ts";
 import type { Realm } from "./realm.ts";
 
@@ -15,7 +21,7 @@ export function harden(realm: Realm, intrinsics: readonly object[], classes: rea
     allowOverride(prototype, "toString");
   freezeDeeply([...intrinsics, ...classes], [realm]);
   for (const key of ownKeys(realm))
-    if (descriptorOf(realm, key)?.writable && !absentGlobals.has(key as string))
+    if (getOwnPropertyDescriptor(realm, key)?.writable && !absentGlobals.has(key as string))
       defineProperty(realm, key, { writable: false, configurable: false });
 }
 
@@ -24,13 +30,13 @@ export function harden(realm: Realm, intrinsics: readonly object[], classes: rea
  * error or `counts["constructor"] = 1`. A setter keeps these working.
  */
 function allowOverride(prototype: object, key: PropertyKey): void {
-  const { value, writable } = descriptorOf(prototype, key) ?? {};
+  const { value, writable } = getOwnPropertyDescriptor(prototype, key) ?? {};
   if (!writable) return;
   function set(this: object, own: unknown) {
-    if (!defineProperty(this, key, plainProperty(own)))
+    if (!defineProperty(this, key, createDataDescriptor(own)))
       throw new TypeError(`Cannot assign to read only property '${String(key)}'`);
   }
-  const get = Object.freeze(Object.assign(() => value as unknown, { [standsFor]: value as unknown }));
+  const get = Object.freeze(Object.assign(() => value as unknown, { [originalValueKey]: value as unknown }));
   Object.freeze(value); // `freezeDeeply` does not call getters
   defineProperty(prototype, key, { get, set });
 }

@@ -1,4 +1,4 @@
-import { evaluateIn, type Realm } from "./realm.ts";
+import { evaluateInRealm, type Realm } from "./realm.ts";
 
 /** The names of built-in objects. If an object has a `prototype`, that is included. */
 export const intrinsicNames = [
@@ -35,7 +35,7 @@ const unnamed = `[
 })`;
 
 /** All built-in objects of a realm, with the global object last. The realm must be unchanged. */
-export function intrinsicsOf(realm: Realm): readonly object[] {
+export function collectIntrinsics(realm: Realm): readonly object[] {
   const found = new Set<object>();
   for (const name of intrinsicNames) {
     const value: unknown = Reflect.getOwnPropertyDescriptor(realm, name)?.value;
@@ -43,7 +43,7 @@ export function intrinsicsOf(realm: Realm): readonly object[] {
     const prototype: unknown = typeof value === "function" ? value.prototype : null;
     if (typeof prototype === "object" && prototype !== null) found.add(prototype);
   }
-  for (const object of evaluateIn<readonly object[]>(realm, unnamed)) found.add(object);
+  for (const object of evaluateInRealm<readonly object[]>(realm, unnamed)) found.add(object);
   found.delete(realm);
   return [...found, realm];
 }

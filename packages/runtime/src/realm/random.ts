@@ -5,8 +5,8 @@ export type Random = () => number;
  * Xorshift with 128 bits of state (Marsaglia, "Xorshift RNGs", Journal of Statistical Software 8(14), 2003), seeded
  * with a number and a name. Each name has its own stream, so the draws of one cell do not change those of another.
  */
-export function randomFrom(seed: number, name: string): Random {
-  let [x, y, z, w] = initialState(seed, name);
+export function createRandom(seed: number, name: string): Random {
+  let [x, y, z, w] = createInitialState(seed, name);
   const next = () => {
     const t = x ^ (x << 11);
     x = y;
@@ -19,7 +19,7 @@ export function randomFrom(seed: number, name: string): Random {
 }
 
 /** Four 32-bit words that depend on every bit of the seed and every character of the name. */
-function initialState(seed: number, name: string): [number, number, number, number] {
+function createInitialState(seed: number, name: string): [number, number, number, number] {
   const bits = new DataView(new ArrayBuffer(8));
   bits.setFloat64(0, seed);
   const words: [number, number, number, number] = [1, 2, 3, 4];

@@ -2,5 +2,5 @@
 export type Realm = typeof globalThis;
 
 /** Evaluates an expression in a realm, with the realm's own `Function`. */
-export const evaluateIn = <Value>(realm: Realm, expression: string): Value =>
+export const evaluateInRealm = <Value>(realm: Realm, expression: string): Value =>
   new realm.Function(`"use strict"; return ${expression};`)() as Value;

@@ -104,7 +104,7 @@ export const compiled: object = {
   /** For the runtime, which gets this package only as a module of its library. */
   listenToCaught,
   needsNode,
-  addStandIn,
+  addProxy: addStandIn,
   hasIdentity,
 
   /** For the console of `loadService`. A logged bug ends the run if the status 500 follows in the same event. */

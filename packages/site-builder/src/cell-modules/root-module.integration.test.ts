@@ -1,7 +1,7 @@
 /** Monaco's TypeScript with the root module, while it has only the sources of the simulator. */
 import { importBundled } from "@lightcone/config/import-bundled";
 import { untypedProtocols } from "@lightcone/lessons/lenient-types";
-import { rootSource } from "@lightcone/notebook/root-module";
+import { generateRootSource } from "@lightcone/notebook/root-module";
 import { beforeAll, expect, test } from "vitest";
 import { sourcesOf } from "./module-sources.ts";
 
@@ -20,7 +20,7 @@ beforeAll(async () => {
   const sources = [...(await sourcesOf(["lightcone/simulation"])).values()];
   const files = {
     ...Object.assign({}, ...sources.map(({ files }) => files)),
-    "node_modules/lightcone/index.ts": rootSource(),
+    "node_modules/lightcone/index.ts": generateRootSource(),
     "untyped-protocols.d.ts": untypedProtocols,
     ...cells,
   };

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { rootHomes } from "@lightcone/notebook/root-module";
+import { sourceModules } from "@lightcone/notebook/root-module";
 import { expect, onTestFinished, test } from "vitest";
 import { filesOf, type Manifest, manifestIn } from "../service-worker/manifest.ts";
 import { prepareOffline } from "./manifests.ts";
@@ -16,7 +16,7 @@ const entry = (name: string, more: object = {}) => ({
 });
 const unnamed = [
   "lightcone/diagrams/opponent",
-  ...rootHomes.filter((home) => home !== "lightcone/simulation"), // the sandbox has this one
+  ...sourceModules.filter((home) => home !== "lightcone/simulation"), // the sandbox has this one
 ];
 const indexWith = (more: object) =>
   JSON.stringify({

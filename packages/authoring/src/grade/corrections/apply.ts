@@ -1,7 +1,7 @@
 /** Applies the instructor's corrections to the marks. A row that does not name exactly one student changes nothing. */
 import { groupBy } from "@lightcone/base";
 import { didYouMean } from "@lightcone/lessons";
-import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/notebook/exercises";
 import { nameParts } from "../gradebook/layouts.ts";
 import { filesOf } from "../judge-class.ts";
 import type { Mark } from "../marks.ts";
@@ -52,7 +52,7 @@ export function applyCorrections(
       return `${fullName(mark)} has no mark to change. Use the column "points".`;
     // A group, or a namesake in Brightspace, has no row of its own. Its mark has now found one.
     if (source !== null && mark.row !== undefined) marks[source] = { ...shared!, whyUnmatched: undefined };
-    const after = total === null ? null : Math.max(0, sumOfPoints([total, change ?? 0]));
+    const after = total === null ? null : Math.max(0, sumPoints([total, change ?? 0]));
     const members = mark.isGroup ? (membersOf.get(mark.student) ?? []) : [];
     for (const index of [place, ...members]) {
       const each = marks[index]!;

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { defineDrill, field } from "@lightcone/checkers/drill";
-import { assignedSeed } from "@lightcone/notebook/exercises";
+import { deriveAssignedSeed } from "@lightcone/notebook/exercises";
 import { BlobReader, TextWriter, ZipReader } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { drillSource, openDrillCourse } from "../../../test/drill-course.ts";
@@ -19,7 +19,7 @@ const drill = new Function("defineDrill", "field", drillSource.replace(/^.*\nexp
 );
 
 function tryOf(student: string, number: number, isRight = true) {
-  const seed = assignedSeed("one", "double", { student, number });
+  const seed = deriveAssignedSeed("one", "double", { student, number });
   const { fingerprint, key } = drill.variant(seed);
   return { number, student, seed, hash, fingerprint, answer: isRight ? key : { sum: "1" }, isRight };
 }
@@ -39,7 +39,7 @@ function handIn(place: string, student: string, tries: readonly object[]) {
 }
 
 test("the seeds stay as receipts have them, however a name is spelled", () => {
-  const seedOf = (student: string) => assignedSeed("one", "double", { student, number: 1 });
+  const seedOf = (student: string) => deriveAssignedSeed("one", "double", { student, number: 1 });
   expect(seedOf("Zoë O’Example")).toMatchInlineSnapshot(`6770582024`);
   expect(seedOf(" o'example,  ZOE")).toBe(seedOf("Zoë O’Example"));
   expect(seedOf("学生甲")).not.toBe(seedOf("学生乙"));

@@ -2,7 +2,12 @@
 import { groupBy } from "@lightcone/base";
 import { drillCell, drillRequest } from "@lightcone/diagrams/drill";
 import type { LessonDrill } from "@lightcone/lessons";
-import { assignedSeed, countedTries, type DrillTerms, type DrillTry } from "@lightcone/notebook/exercises";
+import {
+  deriveAssignedSeed,
+  selectCountedTries,
+  type DrillTerms,
+  type DrillTry,
+} from "@lightcone/notebook/exercises";
 import { matchesHash } from "@lightcone/notebook/former-names";
 import type { TestRequest, TestResult } from "../../contained/run-bundled.ts";
 
@@ -45,7 +50,10 @@ export async function judgeTries(
   all: readonly Work[],
   run: (requests: readonly TestRequest[]) => Promise<TestResult[]>,
 ): Promise<JudgedTry[][]> {
-  const works = all.map(({ subject, tries }) => ({ subject, tries: countedTries(tries, subject.terms) }));
+  const works = all.map(({ subject, tries }) => ({
+    subject,
+    tries: selectCountedTries(tries, subject.terms),
+  }));
   const found = new Map<DrillTry, Rechecked | undefined>();
   async function recheck(batches: readonly (readonly Work[])[]) {
     const results = await run(batches.map(requestFor));
@@ -107,7 +115,7 @@ function verdictOn(
 ): JudgedTry {
   const { number, student, seed, answer } = given;
   const wrong = { number, student, seed, answer, isRight: false };
-  if (seed !== assignedSeed(assignment, drill.id, given)) return { ...wrong, doubt: "foreign" };
+  if (seed !== deriveAssignedSeed(assignment, drill.id, given)) return { ...wrong, doubt: "foreign" };
   const doubted = (doubt: UndecidedCause): JudgedTry =>
     isUnattended ? { ...wrong, doubt: "unconfirmed" } : { ...wrong, doubt, wasAccepted: given.isRight };
   if (found === undefined) return doubted("broken");

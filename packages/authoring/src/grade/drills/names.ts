@@ -1,10 +1,10 @@
 /** Compares a typed name, which may list a whole group, with one that a platform knows. */
 import { editDistance } from "@lightcone/base";
-import { plainName } from "@lightcone/notebook/exercises";
+import { normalizeName } from "@lightcone/notebook/exercises";
 
 type Words = readonly string[];
 
-export const wordsOf = (name: string): Words => plainName(name.slice(0, 200)).match(/\S+/g) ?? [];
+export const wordsOf = (name: string): Words => normalizeName(name.slice(0, 200)).match(/\S+/g) ?? [];
 
 /** Whether one name has all words of the other. */
 export function isSameName(typed: string, known: string): boolean {

@@ -1,12 +1,12 @@
 /** The results of drills in words. None of them gives a key away. */
 import { groupBy, inOneLanguage } from "@lightcone/base";
-import { solvedVariants, type DrillTerms } from "@lightcone/notebook/exercises";
+import { countSolvedVariants, type DrillTerms } from "@lightcone/notebook/exercises";
 import { inEnglish } from "../wording.ts";
 import { isUndecided, type JudgedTry } from "./judge-drill.ts";
 
 export const drillSummary = (terms: DrillTerms, tries: readonly JudgedTry[], t = inEnglish): string =>
   t("solved", {
-    solved: solvedVariants(terms, tries),
+    solved: countSolvedVariants(terms, tries),
     count: terms.variants,
     used: tries.length,
     tries: terms.tries,

@@ -1,7 +1,7 @@
 /** The program in the zip for Gradescope. Its argument is the folder with `source`, `submission` and `results`. */
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { labSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { toLabSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { isSimilarName } from "../drills/names.ts";
 import {
   bestFirst,
@@ -84,7 +84,7 @@ function subjectOf({ lesson, exercise }: ReceiptAnswer): Subject | undefined {
     .filter(takesCode)
     .filter((each) =>
       "lab" in each
-        ? labSlug(each.lab.name) === lesson
+        ? toLabSlug(each.lab.name) === lesson
         : [each.exercise.id, ...each.exercise.formerIds].includes(exercise),
     );
   return named.length === 1 ? named[0] : named.find((each) => "lab" in each || each.lesson.slug === lesson);

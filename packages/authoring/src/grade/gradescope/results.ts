@@ -1,5 +1,5 @@
 /** Gradescope's `results.json`. */
-import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/notebook/exercises";
 import { hasHiddenTests, hiddenLines, passesPublicly, publicParts } from "../feedback.ts";
 import { pointsOf, type GradedTask, type Judged, type Subject } from "../judge-answers.ts";
 
@@ -14,7 +14,7 @@ export function resultsOf(outcomes: ReadonlyMap<Subject, Judged | string>, remar
     subject.tasks.flatMap((task) => testsOf(task, subject, outcome)),
   );
   return {
-    score: sumOfPoints(tests.map((test) => test.score ?? 0)),
+    score: sumPoints(tests.map((test) => test.score ?? 0)),
     output: remarks.join("\n"),
     output_format: "text",
     test_output_format: "text",

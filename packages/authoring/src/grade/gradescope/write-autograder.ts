@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/notebook/exercises";
 import { TextReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { build } from "esbuild";
 import { builtFile } from "../../built/built.ts";
@@ -40,7 +40,7 @@ async function write({ assignment, out, seeds, minutes }: GradescopeCommand, giv
   for (const [name, text] of Object.entries(files))
     await zip.add(name, new TextReader(text), { executable: name in scripts });
   await writeFile(resolve(cwd, out), await zip.close());
-  const points = sumOfPoints(subjects.flatMap(({ tasks }) => tasks.map((task) => task.points)));
+  const points = sumPoints(subjects.flatMap(({ tasks }) => tasks.map((task) => task.points)));
   const lines = [
     `${out} grades "${assignment}". Keep it private: it contains the hidden tests and the solutions.`,
     `In Gradescope, give the autograder ${counted(points, "point")} and ${counted(minutes, "minute")}.`,

@@ -1,11 +1,11 @@
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import { expect, test } from "vitest";
 import { thisRelease } from "../../compare/release.ts";
 import { changesSince } from "./receipt-changes.ts";
 
 test("a cell that now imports a module by its public name has not changed", () => {
   const before = 'import { simulate } from "@lightcone/simulation";';
-  const cells = [{ id: "setup", hash: hashOf(before) }];
+  const cells = [{ id: "setup", hash: hashText(before) }];
   const changedCells = (source) =>
     changesSince(
       { lesson: "a", exercise: "b", cells, packages: {} },

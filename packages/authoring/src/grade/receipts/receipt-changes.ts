@@ -1,4 +1,4 @@
-import { testId, type Receipt } from "@lightcone/notebook/exercises";
+import { toTestId, type Receipt } from "@lightcone/notebook/exercises";
 import { matchesHash } from "@lightcone/notebook/former-names";
 import type { RunRequest } from "@lightcone/runtime";
 import { thisRelease } from "../../compare/release.ts";
@@ -26,12 +26,12 @@ export function changesSince(
     const source = now.get(id);
     return source === undefined ? then.has(formerId) : !matchesHash(source, then.get(formerId));
   }
-  const own = [receipt.exercise, testId(receipt.exercise), exercise.id, testId(exercise.id)];
+  const own = [receipt.exercise, toTestId(receipt.exercise), exercise.id, toTestId(exercise.id)];
   const cells = [...new Set([...then.keys(), ...now.keys()])].filter(
     (id) => !own.includes(id) && hasChanged(id, id),
   );
   const isAnswerEdited = hasChanged(receipt.exercise, exercise.id);
-  const isTestChanged = hasChanged(testId(receipt.exercise), testId(exercise.id));
+  const isTestChanged = hasChanged(toTestId(receipt.exercise), toTestId(exercise.id));
   const sentences = [
     receipt.exercise !== exercise.id &&
       `The id of the exercise was "${receipt.exercise}" when the receipt was made.`,

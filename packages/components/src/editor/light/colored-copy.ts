@@ -1,10 +1,10 @@
-import { linesOf } from "@lightcone/notebook/patterns";
+import { tokenizeLines } from "@lightcone/notebook/patterns";
 
 /** Returns a function that draws a source into `copy`, one element per line. It replaces only the lines that have changed. */
 export function coloredCopy(copy: HTMLElement): (source: string) => void {
   let drawn: readonly string[] = [];
   return (source) => {
-    const lines = linesOf(source);
+    const lines = tokenizeLines(source);
     const keys = lines.map((line) => JSON.stringify(line));
     const shared = Math.min(keys.length, drawn.length);
     let before = 0;

@@ -2,7 +2,7 @@
  * Hides the first lines of the light editor. A text area cannot hide lines, and a shorter text would lose the undo history.
  * So the text stays whole, and the style sheet moves the editor up and clips it.
  */
-import { offsetOf } from "@lightcone/notebook/patterns";
+import { toOffset } from "@lightcone/notebook/patterns";
 
 /** `frame` contains the text area and its colored copy, which has an element for each line. */
 type Parts = { readonly frame: HTMLElement; readonly copy: HTMLElement; readonly area: HTMLTextAreaElement };
@@ -17,7 +17,7 @@ type Fold = {
 /** Calls `onEnter` when the selection reaches the hidden lines. */
 export function createFold({ frame, copy, area }: Parts, onEnter?: () => void): Fold {
   let folded = 0;
-  const firstShownOffset = () => offsetOf(area.value, { line: folded + 1, column: 1 });
+  const firstShownOffset = () => toOffset(area.value, { line: folded + 1, column: 1 });
   const topOf = (index: number) => (copy.children[index] as HTMLElement | undefined)?.offsetTop ?? 0;
   const height = () => Math.max(0, topOf(folded) - topOf(0));
   const measure = () => frame.style.setProperty("--folded", `${height()}px`);

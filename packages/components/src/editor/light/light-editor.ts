@@ -1,4 +1,4 @@
-import { offsetOf, placeAt } from "@lightcone/notebook/patterns";
+import { toOffset, toPlace } from "@lightcone/notebook/patterns";
 import {
   columnsOf,
   inlineText,
@@ -111,7 +111,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         for (const line of marked) line.classList.add("lc-line-shown");
         const revealed = marked[0] as HTMLElement | undefined;
         if (place.takesFocus) {
-          area.selectionEnd = area.selectionStart = offsetOf(area.value, place);
+          area.selectionEnd = area.selectionStart = toOffset(area.value, place);
           area.focus({ preventScroll: true });
         }
         if (fillsPane || showFrameAround(element))
@@ -122,7 +122,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         if (cursor === undefined) return area.focus();
         area.setSelectionRange(cursor.offset, cursor.offset);
         area.focus({ preventScroll: true });
-        const { line } = placeAt(area.value, cursor.offset);
+        const { line } = toPlace(area.value, cursor.offset);
         const top = () => (copy.children[line - 1] ?? copy).getBoundingClientRect().top;
         holdLine(element, { top, scrollBy: (pixels) => (element.scrollTop += pixels) }, cursor.top);
         // The listing has wrapped a long line, and this editor may not.
@@ -136,7 +136,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         const isBackward = selectionDirection === "backward";
         const anchor = isBackward ? selectionEnd : selectionStart;
         const caret = isBackward ? selectionStart : selectionEnd;
-        const { line, top } = visibleLine(element, copy, placeAt(area.value, caret).line);
+        const { line, top } = visibleLine(element, copy, toPlace(area.value, caret).line);
         const hasFocus = document.activeElement === area;
         return { anchor, caret, hasFocus, line, top, scrollLeft, highlighted };
       },

@@ -1,4 +1,4 @@
-import { extraBracketIn } from "@lightcone/notebook/extra-bracket";
+import { findExtraBracket } from "@lightcone/notebook/extra-bracket";
 import { monaco } from "./load-monaco.ts";
 import { cellAt } from "./virtual-project.ts";
 
@@ -16,7 +16,7 @@ export function markExtraBrackets(): void {
       if (model === null || cellAt(resource) === null) continue;
       if (monaco.editor.getModelMarkers({ owner, resource }).every(({ code }) => code === undefined))
         continue;
-      const extra = extraBracketIn(model.getValue());
+      const extra = findExtraBracket(model.getValue());
       if (extra === null) continue;
       // Unlike the compiler's, this marker has no code, so it is not replaced again.
       const { line, column, message, hint } = extra;

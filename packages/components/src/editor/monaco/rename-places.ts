@@ -1,5 +1,5 @@
-import { findRenameConflict, inputNameOf, notebook, parseCell } from "@lightcone/notebook";
-import { offsetOf, placeAt, type Place } from "@lightcone/notebook/patterns";
+import { findRenameConflict, parseInputId, createNotebook, parseCell } from "@lightcone/notebook";
+import { toOffset, toPlace, type Place } from "@lightcone/notebook/patterns";
 import type { CellSource } from "../../session/result.ts";
 import type { typescript } from "./load-monaco.ts";
 import { virtualFiles } from "./virtual-files.ts";
@@ -45,20 +45,20 @@ export async function renameEdits(
   const { source } = cells.find(({ id }) => id === at.cell)!;
   const find = async (file: string, offset: number): Promise<readonly RenameLocation[]> =>
     (await service.findRenameLocations(file, offset, false, false, true)) ?? [];
-  const cursor = [fileOf(at.cell), offsetOf(source, at)] as const;
+  const cursor = [fileOf(at.cell), toOffset(source, at)] as const;
   const found = [...(await find(...cursor))];
   const own = found.find(({ fileName }) => fileName === fileOf(at.cell))?.textSpan;
   if (own === undefined) return "Put the cursor on a name to rename it.";
 
   // Other cells see a shared name through an alias, which the language service treats as a name of its own.
   const name = source.slice(own.start, own.start + own.length);
-  const shared = notebook(cells).cells.flatMap((cell) =>
+  const shared = createNotebook(cells).cells.flatMap((cell) =>
     cell.shares.map((declared) => ({ cell, ...declared })),
   );
   const definition = shared.find((each) => each.name === name);
   if (definition !== undefined) {
     const ends = [
-      [fileOf(definition.cell.id), offsetOf(definition.cell.source, definition)],
+      [fileOf(definition.cell.id), toOffset(definition.cell.source, definition)],
       [`${folder}/globals.ts`, virtualFiles(cells)["globals.ts"]!.indexOf(` ${name} = `) + 1],
     ] as const;
     if (
@@ -69,7 +69,7 @@ export async function renameEdits(
       const rival = shared.find((each) => each.name === newName && each !== definition);
       if (rival !== undefined)
         return `Cell “${rival.cell.id}” already defines “${newName}”. Choose another name.`;
-      if (inputNameOf(definition.cell.id) !== null)
+      if (parseInputId(definition.cell.id) !== null)
         return `“${name}” is the name of an input, which the code cannot change.`;
       for (const [file, offset] of ends) found.push(...(await find(file, offset)));
     }
@@ -91,7 +91,7 @@ export async function renameEdits(
     const distinct = new Map(inCell.map((location) => [location.textSpan.start, location]));
     return [...distinct.values()].map(({ textSpan, prefixText = "", suffixText = "" }) => ({
       cell: cell.id,
-      ...placeAt(cell.source, textSpan.start),
+      ...toPlace(cell.source, textSpan.start),
       length: textSpan.length,
       text: `${prefixText}${newName}${suffixText}`,
     }));
@@ -118,7 +118,7 @@ function applyEdits(cell: CellSource, edits: readonly RenameEdit[]): CellSource 
   const own = edits.filter((edit) => edit.cell === cell.id);
   let { source } = cell;
   for (const edit of own.toSorted((a, b) => b.line - a.line || b.column - a.column)) {
-    const start = offsetOf(cell.source, edit);
+    const start = toOffset(cell.source, edit);
     source = source.slice(0, start) + edit.text + source.slice(start + edit.length);
   }
   return { ...cell, source };
@@ -132,7 +132,7 @@ async function findMemberConflict(
 ) {
   for (const edit of edits) {
     const { source } = cells.find(({ id }) => id === edit.cell)!;
-    const offset = offsetOf(source, edit);
+    const offset = toOffset(source, edit);
     if (!/(?<!\.\.)\.$/.test(source.slice(Math.max(0, offset - 3), offset))) continue;
     const members = await service.getCompletionsAtPosition(`${folder}/modules/${edit.cell}.ts`, offset);
     if (members?.entries.some(({ name }: { name: string }) => name === newName)) return edit;

@@ -2,7 +2,7 @@ import { missingAnnotations } from "@lightcone/lessons/lenient-types";
 import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
 import { expect, test } from "vitest";
-import { offsetOf, placeAt } from "@lightcone/notebook/patterns";
+import { toOffset, toPlace } from "@lightcone/notebook/patterns";
 import { renameEdits } from "./rename-places.ts";
 import { compilerOptions, folderOf, virtualFiles } from "./virtual-files.ts";
 
@@ -41,13 +41,13 @@ function open(sources: Readonly<Record<string, string>>) {
     },
     /** The sources after the first `name` in a cell has been renamed, or the reason against it. */
     async rename(id: string, name: string, newName: string) {
-      const at = { cell: id, ...placeAt(sources[id]!, sources[id]!.indexOf(name)) };
+      const at = { cell: id, ...toPlace(sources[id]!, sources[id]!.indexOf(name)) };
       const edits = await renameEdits({ folder, cells, service: worker }, at, newName);
       if (typeof edits === "string") return edits;
       const changed = { ...sources };
       for (const edit of edits.toSorted((a, b) => b.line - a.line || b.column - a.column)) {
         const source = changed[edit.cell]!;
-        const start = offsetOf(sources[edit.cell]!, edit);
+        const start = toOffset(sources[edit.cell]!, edit);
         changed[edit.cell] = source.slice(0, start) + edit.text + source.slice(start + edit.length);
       }
       return changed;

@@ -1,4 +1,4 @@
-import { declareGlobals, moduleText, notebook } from "@lightcone/notebook";
+import { declareGlobals, toModuleText, createNotebook } from "@lightcone/notebook";
 import type { CellSource } from "../../session/result.ts";
 
 /** The folder of a lesson on the editor's virtual disk. */
@@ -10,8 +10,8 @@ export const folderOf = (slug: string) => `file:///lesson/${slug}`;
  * the others, and its own names take precedence.
  */
 export function virtualFiles(cells: readonly CellSource[]): Record<string, string> {
-  const modules = cells.map(({ id, source }) => [`modules/${id}.ts`, moduleText(source)] as const);
-  const globals = declareGlobals(notebook(cells), null, (id) => `./modules/${id}.ts`);
+  const modules = cells.map(({ id, source }) => [`modules/${id}.ts`, toModuleText(source)] as const);
+  const globals = declareGlobals(createNotebook(cells), null, (id) => `./modules/${id}.ts`);
   return { ...Object.fromEntries(modules), "globals.ts": globals };
 }
 

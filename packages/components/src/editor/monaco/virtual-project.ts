@@ -1,6 +1,6 @@
 import { untypedProtocols } from "@lightcone/lessons/lenient-types";
 import { projectNeeds } from "@lightcone/notebook/module-names";
-import { rootModule, rootSource } from "@lightcone/notebook/root-module";
+import { rootModule, generateRootSource } from "@lightcone/notebook/root-module";
 import type { EntryPoints } from "../../session/entry-points/entry-points.ts";
 import type { Project } from "../../ui/editor.ts";
 import { changeBetween, type UndoHistory } from "../undo-history.ts";
@@ -185,7 +185,7 @@ async function addEntryPoints(project: Project): Promise<void> {
   const [provided, sources] = await downloadTypes(project);
   addFile("file:///provided.d.ts", provided);
   addFile("file:///untyped-protocols.d.ts", untypedProtocols);
-  addFile(`file:///node_modules/${rootModule}/index.ts`, rootSource());
+  addFile(`file:///node_modules/${rootModule}/index.ts`, generateRootSource());
   for (const [path, text] of Object.entries(sources)) {
     if (path.startsWith(projectNeeds)) continue;
     // Monaco reads every file as TypeScript.

@@ -1,6 +1,6 @@
 import { playerMessages } from "@lightcone/base";
 import type { Staging } from "@lightcone/diagrams/scene";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import { useContext } from "react";
 import { panelOfKept } from "../../session/play/requests.ts";
 import { sceneOf } from "../../session/play/scene.ts";
@@ -16,7 +16,7 @@ export function Notes({ play, player }: PlayProps) {
   const isUntouched = changes === null && request === null && refusal === null && part === null;
   const offered = player.savesFaults && isUntouched && panelOfKept(play) === -1 ? kept : null;
   const shownBy = useContext(ShownByContext);
-  const exercise = shownBy && exerciseOfTest(shownBy.cell);
+  const exercise = shownBy && parseTestId(shownBy.cell);
   const answer = exercise ? shownBy.cells().find(({ id }) => id === exercise) : undefined;
   const mistakes = new Set(
     sceneOf(play).panels.flatMap(({ staging }) => [

@@ -1,5 +1,5 @@
 "use client";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { type ReactNode, useContext, useId, useState } from "react";
 import { type Edit, isCut, readLog } from "../../session/edit-log.ts";
 import { useInput } from "../../ui/inputs/input-line.tsx";
@@ -16,7 +16,7 @@ import { NotebookContext } from "../../ui/page/context.ts";
 
 /** Texts from a cell. The reader can edit them if the notebook has the input that logs the edits. */
 export function EditorsView({ shown, isLive }: { readonly shown: ShownEditors; readonly isLive: boolean }) {
-  const input = useContext(NotebookContext)?.session.store.get().inputs[inputId(shown.name)];
+  const input = useContext(NotebookContext)?.session.store.get().inputs[toInputId(shown.name)];
   if (isLive && input?.kind === "editors") return <LiveEditors shown={shown} />;
   return (
     <Fields shown={shown} texts={null}>

@@ -1,6 +1,6 @@
 "use client";
 import { figureMessages, tableVerdictIn } from "@lightcone/base";
-import { type InputValue, inputId } from "@lightcone/notebook/inputs";
+import { type InputValue, toInputId } from "@lightcone/notebook/inputs";
 import { useContext } from "react";
 import { NotebookContext, useNotebook } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
@@ -94,8 +94,8 @@ export const PresetCell = (cell: Preset & IsLive) =>
 function PresetButton({ text, turns, isLive }: Preset & IsLive) {
   const { session, state } = useNotebook();
   const places = Object.entries(turns).flatMap(([name, value]) => {
-    const input = state.inputs[inputId(name)];
-    return input ? [{ name, value, input, now: valueOf(input, state.answers[inputId(name)]) }] : [];
+    const input = state.inputs[toInputId(name)];
+    return input ? [{ name, value, input, now: valueOf(input, state.answers[toInputId(name)]) }] : [];
   });
   if (places.length === 0 || !runsCells(session)) return text;
   return (

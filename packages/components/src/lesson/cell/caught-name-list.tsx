@@ -1,5 +1,5 @@
 import { cellMessages, editingMessages } from "@lightcone/base";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import type { ReactNode } from "react";
 import { cellName, quoting } from "../../session/cell-name.ts";
 import type { CaughtName } from "../../session/result.ts";
@@ -20,7 +20,7 @@ export function CaughtNameList({ names, here }: Props) {
   const common = useMessages(cellMessages);
   const cells = useNamedCells(here);
   const visible = names.filter(
-    ({ cell }) => exerciseOfTest(cell) === null && cells.some(({ id }) => id === cell),
+    ({ cell }) => parseTestId(cell) === null && cells.some(({ id }) => id === cell),
   );
   function sentenceOf({ kind, name, cell, line }: CaughtName) {
     const link = (text: ReactNode) => (

@@ -1,5 +1,5 @@
 import { Fragment, memo, type CSSProperties } from "react";
-import { linesOf, type Token } from "@lightcone/notebook/patterns";
+import { tokenizeLines, type Token } from "@lightcone/notebook/patterns";
 import { inlineText, type Mark } from "../../ui/editor.ts";
 import { copyWithImports } from "./copy-with-imports.ts";
 
@@ -20,7 +20,7 @@ const mostLines = 40;
  */
 export const CodeLines = memo(function CodeLines(props: CodeLinesProps) {
   const { source, marks, foldedLines = 0, mayScroll = false } = props;
-  const lines = linesOf(source);
+  const lines = tokenizeLines(source);
   const scrolls = mayScroll && lines.length - foldedLines > mostLines;
   return (
     <div className="lc-listing lc-numbered" onCopy={(event) => copyWithImports(event, source)}>

@@ -9,7 +9,7 @@ import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 import type { findHandler } from "../../figures/jump.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import { isInService } from "./exception-origin.ts";
 
 type ExceptionProps = Pick<CellError, "callers" | "during"> & {
@@ -42,7 +42,7 @@ export function Exception({
   const cells = useNamedCells();
   // Readers cannot open a test or a supplied file as a cell.
   const isVisible = (place: { readonly cell: string }) =>
-    exerciseOfTest(place.cell) === null && cells.some(({ id }) => id === place.cell);
+    parseTestId(place.cell) === null && cells.some(({ id }) => id === place.cell);
   const isScenery = (id: string) =>
     lessonIn(session)?.cells.some((each) => each.id === id && each.isFolded && isAsWritten(state, id));
   // The folded code around a service only passes on its requests, and rejects what it does wrong.

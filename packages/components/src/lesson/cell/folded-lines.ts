@@ -1,4 +1,4 @@
-import { tokens } from "@lightcone/notebook/patterns";
+import { tokenize } from "@lightcone/notebook/patterns";
 import type { Mark } from "../../ui/editor.ts";
 import type { FoldedImports } from "./listing.tsx";
 
@@ -22,7 +22,7 @@ export function foldedLinesOf(
 
 /** It counts the colored keywords, because pasted code may not parse, and the parser may not have loaded. */
 const importsIn = (source: string): number =>
-  tokens(source).filter(
+  tokenize(source).filter(
     ({ kind, text }, place, all) =>
       kind === "keyword" && text === "import" && all[place + 1]?.text[0] === " ",
   ).length;

@@ -1,5 +1,5 @@
 import { verdictMessages } from "@lightcone/base";
-import { languageHints } from "@lightcone/notebook/habits";
+import { findLanguageHints } from "@lightcone/notebook/habits";
 import { type PropsWithChildren, useMemo } from "react";
 import { handlerErrorsIn, handlerMistakes } from "../../session/blame.ts";
 import { judgmentIn } from "../../session/judgment.ts";
@@ -56,7 +56,7 @@ export function ProblemList({ title, problems, cell }: ProblemListProps) {
 /** The language hints for one cell of a chain. */
 export function hintsFor({ id, source, isNodeMemory }: CellSource, chain: readonly CellSource[], start = "") {
   const others = chain.filter((other) => other.id !== id).map((other) => other.source);
-  return languageHints(source, { others, start, isNodeMemory }).map((hint) => ({ ...hint, cell: id }));
+  return findLanguageHints(source, { others, start, isNodeMemory }).map((hint) => ({ ...hint, cell: id }));
 }
 
 export type Hint = ReturnType<typeof hintsFor>[number];

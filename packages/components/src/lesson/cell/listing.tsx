@@ -1,5 +1,5 @@
 import { memo } from "react";
-import { linesOf } from "@lightcone/notebook/patterns";
+import { tokenizeLines } from "@lightcone/notebook/patterns";
 import { Lines } from "./code-lines.tsx";
 import { copyWithImports } from "./copy-with-imports.ts";
 
@@ -16,7 +16,7 @@ export type ListingProps = {
 /** The author's code, whose imports the style sheet hides. Long lines wrap, so nobody has to scroll. */
 export const Listing = memo(function Listing({ source, imports, isPlain }: ListingProps) {
   const texts = source.split("\n");
-  const lines = isPlain ? null : linesOf(source);
+  const lines = isPlain ? null : tokenizeLines(source);
   const part = (start: number, end?: number) =>
     lines === null ? texts.slice(start, end).join("\n") : <Lines lines={lines.slice(start, end)} />;
   const folded = imports?.lines ?? 0;

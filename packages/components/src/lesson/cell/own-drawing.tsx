@@ -1,6 +1,6 @@
 /** Gives the data of inputs and cells to an author's component, and tells the reader when it is not the current data. */
 import { cellMessages } from "@lightcone/base";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { type ReactNode, type RefObject, useContext, useRef, useSyncExternalStore } from "react";
 import { questionAnchor } from "../../ui/page/anchors.ts";
 import { NotebookContext } from "../../ui/page/context.ts";
@@ -50,7 +50,7 @@ export function OwnDrawing({ reads, recorded, isInline, draw }: OwnDrawingProps)
     .flatMap((id) => predictionOf(session.lesson, id) ?? [])
     .find((question) => givenIn(question, state?.answers[question.id]) === null);
   const Box = isInline ? "span" : "div";
-  const followed = reads.map(({ from, name }) => (from === "inputs" ? inputId(name) : name));
+  const followed = reads.map(({ from, name }) => (from === "inputs" ? toInputId(name) : name));
   return (
     <Box
       className="lc-own"

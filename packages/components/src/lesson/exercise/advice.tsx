@@ -1,5 +1,5 @@
 import { verdictMessages } from "@lightcone/base";
-import { withExpectedTypes } from "@lightcone/notebook/habits";
+import { addExpectedTypes } from "@lightcone/notebook/habits";
 import { useMemo } from "react";
 import { hintsFor, ProblemList } from "../cell/language-help.tsx";
 import { ImportOffer } from "../reference/import-offer.tsx";
@@ -31,7 +31,7 @@ export function useLanguageHints(id: string, chain: readonly CellSource[]) {
     if (answer === undefined || answer.source === start) return { hints: [], typed: null };
     const implied = [...(project.implied ?? []), ...project.entryPoints.impliedBy(chain)];
     const hints = hintsFor({ ...answer, isNodeMemory: scene !== undefined }, [...chain, ...implied], start);
-    return { hints, typed: withExpectedTypes(answer.source, start) };
+    return { hints, typed: addExpectedTypes(answer.source, start) };
   }, [chain, id, project, start, scene]);
 }
 

@@ -1,5 +1,5 @@
 /** What an exercise says about the reader's answer, after each step of the reader. */
-import { hashOf, testId } from "@lightcone/notebook/exercises";
+import { hashText, toTestId } from "@lightcone/notebook/exercises";
 import type { ReactNode } from "react";
 import { renderToString } from "react-dom/server";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
@@ -47,7 +47,7 @@ async function solvedWith(answer: string, passedTest = "double(2) === 4") {
   await page.calm();
   const { savedWork } = page.session;
   savedWork.type("double", answer);
-  const cells = [{ id: testId("double"), hash: hashOf(passedTest) }];
+  const cells = [{ id: toTestId("double"), hash: hashText(passedTest) }];
   const isCurrent = passedTest === lesson.exercises![0]!.test;
   if (!isCurrent) savedWork.trust.noteLink("double"); // the page would check the reader's own code by itself
   savedWork.complete(
@@ -159,7 +159,7 @@ test("feedback is found by a recording of the first release", ({ onTestFinished 
   ];
   const shown = { type: "judgment", data: { findings, signature: '[["check 1"],["check 3","too small"]]' } };
   const result = {
-    cell: testId("double"),
+    cell: toTestId("double"),
     outputs: [{ kind: "shown", caption: null, shown }],
     error: null,
     events: 0,
@@ -211,7 +211,7 @@ function failingLesson() {
     page.session.edit("double", answer);
     page.session.check("double");
     await page.rest();
-    const { run } = page.state().cells[testId("double")]!;
+    const { run } = page.state().cells[toTestId("double")]!;
     return htmlOf(<VerdictView exercise={failing} run={run} answer={answer} />);
   }
   return { ...page, check };
@@ -233,14 +233,14 @@ test("an answer's own judgment is not its verdict", async () => {
 test("a picture of an answer, or of a function that it calls, keeps its index among those of the test", () => {
   const picture = { kind: "shown", caption: null, shown: { type: "execution", data: {} } } as const;
   const outputs = [{ ...picture, from: "helper" }, picture, { ...picture, from: "double" }];
-  const result = { cell: testId("double"), outputs, error: null, events: 0 };
+  const result = { cell: toTestId("double"), outputs, error: null, events: 0 };
   expect([0, 1].map((index) => indexInTest(result, index))).toEqual([0, 2]);
 });
 
 test("a check that runs out of time blames no loop until the same code has had more time", async () => {
   const { sandbox, check } = failingLesson();
   sandbox.run = async (_, { stallSeconds: seconds = 5 } = {}) =>
-    failure(testId("double"), {
+    failure(toTestId("double"), {
       kind: "timeout",
       line: null,
       hint: "Look for a loop.",

@@ -1,6 +1,6 @@
 "use client";
 import { exerciseMessages } from "@lightcone/base";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { useId, useRef, useState, type ReactNode } from "react";
 import { IsBesideContext } from "../../figures/context.ts";
 import { passedAnswer } from "../../session/accepted.ts";
@@ -44,7 +44,7 @@ export function Exercise(props: ExerciseProps) {
 
 function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const t = useMessages(exerciseMessages);
-  const { session, state } = useLesson(testId(id));
+  const { session, state } = useLesson(toTestId(id));
   const exercise = session.lesson.exercises?.find((one) => one.id === id);
   if (exercise === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no exercise “${id}”.`);
   const titleId = useId();
@@ -53,7 +53,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const workbench = useWorkbenchDialog();
   const frame = useRef<HTMLElement>(null);
   const { source: answer, editing } = state.cells[id]!;
-  const { run, sceneRuns } = state.cells[testId(id)]!;
+  const { run, sceneRuns } = state.cells[toTestId(id)]!;
   const [hasChecked, setChecked] = useState(false);
   const isSolved = state.done[id] !== undefined;
   const isChangedSince = state.done[id]?.checks !== session.checks || passedAnswer(state, id) !== answer;
@@ -64,7 +64,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
       setChecked(true);
       session.check(id);
     },
-    stop: run.phase === "running" ? () => session.stopRun(testId(id)) : null,
+    stop: run.phase === "running" ? () => session.stopRun(toTestId(id)) : null,
     next: () => {}, // the reader stays for the result
     close() {
       setChecked(false);

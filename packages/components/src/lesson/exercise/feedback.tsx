@@ -1,6 +1,6 @@
 import { verdictMessages } from "@lightcone/base";
 import type { Finding } from "@lightcone/diagrams/findings";
-import { feedbackOn, reasonsIn } from "@lightcone/notebook/exercises";
+import { findFeedback, listReasons } from "@lightcone/notebook/exercises";
 import type { Judgment } from "../../session/judgment.ts";
 import type { ExerciseData } from "../../session/lesson.ts";
 import { Html } from "./html.tsx";
@@ -16,11 +16,11 @@ type FeedbackProps = {
 /** The author's words about a wrong answer that fails in the same way, and the failing check that they explain. */
 export function feedbackFor({ signature, findings }: Judgment, wrong: ExerciseData["wrong"]) {
   const known =
-    feedbackOn(signature, wrong) ?? wrong.find(({ reason }) => reason === firstSignature(findings));
+    findFeedback(signature, wrong) ?? wrong.find(({ reason }) => reason === firstSignature(findings));
   const failing = findings.filter(({ passes, skipped }) => !passes && !skipped);
   const first = failing.find(({ untested }) => !untested) ?? failing[0];
   if (known === undefined || first === undefined) return null;
-  const explained = failing[reasonsIn(signature).indexOf(known.reason)] ?? first;
+  const explained = failing[listReasons(signature).indexOf(known.reason)] ?? first;
   // After an exception, other checks often fail as a mere consequence.
   if (explained !== first && first.thrown !== undefined) return null;
   return {

@@ -1,5 +1,5 @@
 import { exerciseMessages } from "@lightcone/base";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import { useLesson } from "../../ui/page/context.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
@@ -10,7 +10,7 @@ export function IgnoredChanges({ exercise }: { readonly exercise: string }) {
   const { session, state } = useLesson(null);
   const isLessonEdited = session.lesson.cells.some(
     ({ id }) =>
-      id !== exercise && exerciseOfTest(id) === null && isEdited(state.cells[id]!) && !state.references[id],
+      id !== exercise && parseTestId(id) === null && isEdited(state.cells[id]!) && !state.references[id],
   );
   if (!isLessonEdited) return null;
   return <p className="lc-remark">{t.node("ignoredChanges")}</p>;

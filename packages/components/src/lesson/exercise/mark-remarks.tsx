@@ -1,5 +1,5 @@
 import { exerciseMessages } from "@lightcone/base";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { findMark } from "../../session/lesson-state.ts";
 import { readMarkedCode } from "../../session/saved-work/work.ts";
 import { useLesson } from "../../ui/page/context.ts";
@@ -9,7 +9,7 @@ import { CutEditsLink } from "../saved-work/cut-edits.tsx";
 /** Explains a mark that today's checks have not given to the code on the screen, and leads to the code that earned it. */
 export function MarkRemarks({ id }: { readonly id: string }) {
   const t = useMessages(exerciseMessages);
-  const { session, state } = useLesson(testId(id));
+  const { session, state } = useLesson(toTestId(id));
   const mark = findMark(state, id);
   if (mark === undefined) return null;
   const { source, original } = state.cells[id]!;

@@ -1,21 +1,21 @@
 /** Tells an exception in terms of the reader's answer. The code around it works with the solution, so it would only distract. */
 import { withoutMistakeHeading } from "@lightcone/base";
 import { findingOfAnswer, narrowedToAnswer, type OwnCode } from "@lightcone/diagrams/findings";
-import { testId } from "@lightcone/notebook/exercises";
-import { placeOfHandler } from "@lightcone/notebook/patterns";
+import { toTestId } from "@lightcone/notebook/exercises";
+import { locateHandler } from "@lightcone/notebook/patterns";
 import type { CellError, CellSource } from "../../session/result.ts";
 import type { Judgment } from "../../session/judgment.ts";
 
 const ownCodeOf = ({ id, source }: CellSource): OwnCode => ({
   id,
-  hasHandler: (name) => placeOfHandler(source, [name]) !== null,
+  hasHandler: (name) => locateHandler(source, [name]) !== null,
 });
 
 export function errorOfAnswer(error: CellError, answer: CellSource): CellError {
   if (error.kind !== "runtime" && error.kind !== "timeout") return error;
   const isInAnswer = error.cell === answer.id;
   const { thrown, reword } = narrowedToAnswer(error, ownCodeOf(answer), isInAnswer);
-  const { cell, line } = thrown.callers[0] ?? { cell: testId(answer.id), line: null };
+  const { cell, line } = thrown.callers[0] ?? { cell: toTestId(answer.id), line: null };
   const place = isInAnswer ? {} : { cell, line, column: null };
   return { ...error, ...thrown, ...place, message: withoutMistakeHeading(reword(error.message)) };
 }

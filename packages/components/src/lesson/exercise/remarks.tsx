@@ -1,5 +1,5 @@
 import { exerciseMessages } from "@lightcone/base";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { useState } from "react";
 import { passedAnswer } from "../../session/accepted.ts";
 import type { ExerciseData } from "../../session/lesson.ts";
@@ -15,10 +15,10 @@ import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
   const t = useMessages(exerciseMessages);
   const { id, explanationHtml, gradedNote, assignments, usedBy } = exercise;
-  const { state } = useLesson(testId(id));
+  const { state } = useLesson(toTestId(id));
   const [isReceiptOpen, setReceiptOpen] = useState(false);
   const { source } = state.cells[id]!;
-  const isChecked = state.cells[testId(id)]!.run.phase === "ended";
+  const isChecked = state.cells[toTestId(id)]!.run.phase === "ended";
   const receipt = state.done[id]?.receipt ?? null;
   const form = useLoaded(isReceiptOpen, () => import("./receipt-form.tsx"));
   const passed = passedAnswer(state, id);

@@ -4,7 +4,7 @@ import { renderHtml } from "@lightcone/diagrams/parts";
 import { readFinding } from "@lightcone/diagrams/findings";
 import { findingsView } from "@lightcone/diagrams/reports";
 import { translationFor } from "@lightcone/lessons/catalog";
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { executeChain } from "@lightcone/runtime";
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -59,7 +59,7 @@ const tests = {
 };
 
 function resultOf(source: string) {
-  const chain = [{ id: testId("answer"), source: `${network}\n${source}` }];
+  const chain = [{ id: toTestId("answer"), source: `${network}\n${source}` }];
   const result = executeChain({ chain, seed: 1, budget: 100_000 }, { library, realm: globalThis });
   expect(result.error).toBeNull();
   return result;
@@ -89,7 +89,7 @@ async function pageOf(result, translation) {
   return renderToStaticMarkup(
     <TranslationProvider translation={translation}>
       <NotebookContext value={{ ...openNotebook(lesson, { sandbox: "", entryPoints: "" }, false), session }}>
-        <VerdictView exercise={exercise} run={state().cells[testId("answer")]!.run} answer="" />
+        <VerdictView exercise={exercise} run={state().cells[toTestId("answer")]!.run} answer="" />
       </NotebookContext>
     </TranslationProvider>,
   );

@@ -1,5 +1,5 @@
 /** What a verdict puts first when the code of a service has a mistake. */
-import { testId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/notebook/exercises";
 import { renderToString } from "react-dom/server";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { cellOf, failure } from "../../../test/examples/lesson.ts";
@@ -43,7 +43,7 @@ async function verdictOn(result: CellResult, answer = "const pay = () => 2;") {
   await rest();
   return renderToString(
     <NotebookContext value={{ ...parts, session }}>
-      <VerdictView exercise={exercise} run={state().cells[testId("pay")]!.run} answer={answer} />
+      <VerdictView exercise={exercise} run={state().cells[toTestId("pay")]!.run} answer={answer} />
     </NotebookContext>,
   );
 }
@@ -51,7 +51,7 @@ async function verdictOn(result: CellResult, answer = "const pay = () => 2;") {
 const textOf = (html: string) => html.replaceAll(/<[^>]*>/g, "");
 
 test("a caught name is the headline of a check that ran out of time", async () => {
-  const stalled = failure(testId("pay"), {
+  const stalled = failure(toTestId("pay"), {
     kind: "timeout",
     line: null,
     detail: { code: "stalled", seconds: 5 },
@@ -66,7 +66,7 @@ test.each([
   ["name", "const pay = () => { pass };", "TypeScript has no pass.", "pass is not defined."],
 ] as const)("a hint replaces a %s error, whose own words are folded", async (kind, answer, hint, message) => {
   const { error } = failure("pay", { kind, line: 1, message });
-  const html = await verdictOn({ cell: testId("pay"), outputs: [], error, events: 0 }, answer);
+  const html = await verdictOn({ cell: toTestId("pay"), outputs: [], error, events: 0 }, answer);
   const [open, folded] = html.split("<details").map(textOf);
   expect(open).toContain(`Your code, line 1: ${hint}`);
   expect(open).not.toContain(message);
@@ -76,7 +76,7 @@ test.each([
 test("a hint on another line does not replace an error", async () => {
   const { error } = failure("pay", { kind: "runtime", line: 1, message: "Raw words." });
   const answer = "const pay = () => null.id;\nconst unused = () => True;";
-  const html = await verdictOn({ cell: testId("pay"), outputs: [], error, events: 0 }, answer);
+  const html = await verdictOn({ cell: toTestId("pay"), outputs: [], error, events: 0 }, answer);
   expect(textOf(html)).toContain("Your code, line 1: Raw words.");
   expect(html).not.toContain("The original error");
 });
@@ -84,7 +84,7 @@ test("a hint on another line does not replace an error", async () => {
 test("a hint below a syntax error does not replace it", async () => {
   const { error } = failure("pay", { kind: "syntax", line: 1, message: "Unexpected ;." });
   const answer = "const pay = (a) => 1 +;\nconst half = count // 2";
-  const text = textOf(await verdictOn({ cell: testId("pay"), outputs: [], error, events: 0 }, answer));
+  const text = textOf(await verdictOn({ cell: toTestId("pay"), outputs: [], error, events: 0 }, answer));
   expect(text).toContain("Your code, line 1: Unexpected ;.");
   expect(text).toContain("integer division");
   expect(text).not.toContain("The original error");
@@ -101,7 +101,7 @@ test("a hint on a caught name replaces the failures that follow from it", async 
 
 test("the advice on a name from Python is shown once", async () => {
   const { error } = failure("pay", { kind: "name", line: 1, hint: "Write `true`." });
-  const result = { cell: testId("pay"), outputs: [], error, events: 0 };
+  const result = { cell: toTestId("pay"), outputs: [], error, events: 0 };
   const html = await verdictOn(result, "const pay = () => True;");
   const visible = textOf(html.slice(html.indexOf("lc-verdict-line")));
   expect(visible.match(/Write true/g)).toHaveLength(1);
@@ -118,7 +118,7 @@ function withoutReceipt(): CellResult {
       parseFromString = (textContent: string) => ({ body: { querySelectorAll: () => [], textContent } });
     },
   );
-  return { cell: testId("pay"), outputs, error: null, events: 0 } as CellResult;
+  return { cell: toTestId("pay"), outputs, error: null, events: 0 } as CellResult;
 }
 
 test("the starter gets no feedback of a wrong answer, in writing or in speech", async () => {
@@ -156,7 +156,7 @@ test.each(["name", "runtime"] as const)(
       { cell: "helpers", line: 1, code: "serve()" },
     ];
     const { error } = failure("pay", { kind, line: 1, during, callers });
-    const html = await verdictOn({ cell: testId("pay"), outputs: [], error, events: 0 });
+    const html = await verdictOn({ cell: toTestId("pay"), outputs: [], error, events: 0 });
     expect(textOf(html)).toMatch(/own\(\).*State of shop/);
     expect(html).not.toMatch(/<details open|serve\(\)/);
   },

@@ -1,6 +1,6 @@
 import { cellMessages, isEnglish, sceneMessages, type Translator, verdictMessages } from "@lightcone/base";
 import { translatedFinding } from "@lightcone/diagrams/failure";
-import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
+import { parseTestId, toTestId } from "@lightcone/notebook/exercises";
 import { useMemo } from "react";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { Exception } from "../cell/exception.tsx";
@@ -51,7 +51,7 @@ type Props = {
 };
 
 /** The result of the last check: what went wrong, feedback on known mistakes, and the run that shows it. */
-export function VerdictView({ exercise: given, test = testId(given.id), run, answer, sceneRuns }: Props) {
+export function VerdictView({ exercise: given, test = toTestId(given.id), run, answer, sceneRuns }: Props) {
   const exercise = { ...given, wrong: usePossibleMistakes(given, run) };
   const t = useMessages(verdictMessages);
   const common = useMessages(cellMessages);
@@ -188,7 +188,7 @@ function outcomeOf(run: Run, test: string) {
   const judgment = judgmentIn(run.result);
   const { error } = run.result;
   // The test of a lab's stage has no such cell: the reader has written the whole program.
-  const answer = run.chain.find(({ id }) => testId(id) === test);
+  const answer = run.chain.find(({ id }) => toTestId(id) === test);
   if (answer === undefined)
     return { judgment: judgment && withoutCoverage(judgment), error: error && withoutBlame(error) };
   return {
@@ -246,7 +246,7 @@ function ErrorLine({
   const name = cellName(useNamedCells(), cell, id);
   if (kind === "stopped") return t.node("stopped");
   // The test works with the reference solution, so its lines would only distract from the answer.
-  if (exerciseOfTest(cell) !== null) {
+  if (parseTestId(cell) !== null) {
     return (
       <WithLinks text={detail?.code === "stalled" ? message : `Your code could not be checked. ${message}`} />
     );

@@ -1,6 +1,6 @@
 /** Describes the work in an imported file. */
 import { inOneLanguage, type restoreMessages, type Translator } from "@lightcone/base";
-import { inputNameOf } from "@lightcone/notebook/inputs";
+import { parseInputId } from "@lightcone/notebook/inputs";
 import type { ImportPlan } from "../../session/saved-work/import-work.ts";
 import { shelfSlug } from "../../session/saved-work/shelf-slug.ts";
 import { isStudentName } from "../../session/saved-work/student-name.ts";
@@ -25,6 +25,6 @@ export const cellName = ({ lesson, cell }: Version, t: Words): string =>
 
 export function answerName({ lesson, id }: Answer, t: Words): string {
   if (isStudentName(lesson, id)) return t("studentName");
-  const input = inputNameOf(id);
+  const input = parseInputId(id);
   return input === null ? t("answer", { lesson, id }) : t("input", { lesson, input });
 }

@@ -1,5 +1,5 @@
 import { versionMessages } from "@lightcone/base";
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import { useEffect, useRef, type ReactNode } from "react";
 import { PanelFrame } from "../../ui/page/panel-frame.tsx";
 import { isOutdated, setAside, type CellWork } from "../../session/saved-work/cell-work.ts";
@@ -143,7 +143,7 @@ function Merge({ work, versionId, onChoose, onClose }: PanelProps & { readonly v
         <p>{t.node("noVersions")}</p>
       ) : (
         <MergeForm
-          key={hashOf(`${work.source}\n${other?.source ?? work.original}`)} // new texts need new choices
+          key={hashText(`${work.source}\n${other?.source ?? work.original}`)} // new texts need new choices
           base={other?.original ?? work.basedOn}
           mine={work.source}
           theirs={other?.source ?? work.original}

@@ -1,7 +1,7 @@
 import { editingMessages } from "@lightcone/base";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import { useDeferredValue, useMemo, type ReactNode } from "react";
-import { outlineOf } from "@lightcone/notebook/patterns";
+import { outlineSource } from "@lightcone/notebook/patterns";
 import { EditorSlot } from "../cell/editor-slot.tsx";
 import { showLine } from "../../ui/page/show-line.ts";
 import type { WantedPlace } from "../../ui/editor.ts";
@@ -22,7 +22,7 @@ export function CodePane({ cell, wanted, onCell, onLeave }: CodePaneProps) {
   const { session, state } = useNotebook(null);
   const name = session.cells().find(({ id }) => id === cell)?.title ?? cell;
   const source = useDeferredValue(state.cells[cell]!.source);
-  const outline = useMemo(() => outlineOf(source), [source]);
+  const outline = useMemo(() => outlineSource(source), [source]);
   return (
     <>
       <div className="lc-pane-head">
@@ -57,7 +57,7 @@ type CellChoiceProps = Pick<CodePaneProps, "cell" | "onCell"> & { readonly label
 export function CellChoice({ label, cell, onCell }: CellChoiceProps) {
   const cells = useNotebook(null)
     .session.cells()
-    .filter(({ id }) => exerciseOfTest(id) === null);
+    .filter(({ id }) => parseTestId(id) === null);
   if (cells.length < 2) return null;
   return (
     <label className="lc-cell-choice">

@@ -1,6 +1,6 @@
 "use client";
 import { assignmentMessages, workMessages } from "@lightcone/base";
-import { drillScore, sumOfPoints } from "@lightcone/notebook/exercises";
+import { scoreDrill, sumPoints } from "@lightcone/notebook/exercises";
 import { useEffect, useMemo, useSyncExternalStore } from "react";
 import { openEntryPoints } from "../../session/entry-points/entry-points.ts";
 import { DownloadForm } from "../../lesson/exercise/receipt-form.tsx";
@@ -49,11 +49,11 @@ function Tasks({ assignment, urls, session }: Props & { readonly session: Assign
   const { id, parts, drills = [], course } = assignment;
   const points = [
     ...parts.map((part, place) => pointsOf(part.tasks, view?.rows[place])),
-    ...drills.map(({ terms }, place) => drillScore(terms, view?.tries[place] ?? [])),
+    ...drills.map(({ terms }, place) => scoreDrill(terms, view?.tries[place] ?? [])),
   ];
   const tasks = [...parts.flatMap((part) => part.tasks), ...drills.map(({ terms }) => terms)];
-  const earned = sumOfPoints(points.map((each) => each ?? 0));
-  const possible = sumOfPoints(tasks.map((task) => task.points));
+  const earned = sumPoints(points.map((each) => each ?? 0));
+  const possible = sumPoints(tasks.map((task) => task.points));
   const unchecked = points.filter((each) => each === null).length;
   const drafts = useDrafts();
   const open = view ? openTasks(assignment, view, drafts) : [];

@@ -1,5 +1,5 @@
 import { assignmentMessages } from "@lightcone/base";
-import { drillScore, type DrillTry } from "@lightcone/notebook/exercises";
+import { scoreDrill, type DrillTry } from "@lightcone/notebook/exercises";
 import { useRef, useState } from "react";
 import type { AssignedDrill } from "../../session/assignment/assignment.ts";
 import { drillProgress } from "../../session/assignment/drill-progress.ts";
@@ -51,7 +51,7 @@ export function DrillRow({ assignment, drill, urls, student, tries: saved, draft
     <li className="lc-assigned-drill" id={drillAnchor(drill)}>
       <p className="lc-assignment-line">
         <b {...drill.language}>{drill.title}</b>{" "}
-        <Earned earned={saved ? drillScore(terms, tries) : null} possible={terms.points} />
+        <Earned earned={saved ? scoreDrill(terms, tries) : null} possible={terms.points} />
       </p>
       <p className="lc-remark" role="status" tabIndex={-1} ref={status}>
         {last && (

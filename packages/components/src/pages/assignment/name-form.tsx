@@ -1,5 +1,5 @@
 import { assignmentMessages } from "@lightcone/base";
-import { plainName } from "@lightcone/notebook/exercises";
+import { normalizeName } from "@lightcone/notebook/exercises";
 import { useEffect, useId, useState } from "react";
 import { useMessages } from "../../ui/page/language.tsx";
 
@@ -16,14 +16,14 @@ export function NameForm({ student, onName }: Props) {
   const [typed, setTyped] = useState("");
   const [isRefused, setRefused] = useState(false);
   useEffect(() => setTyped(student ?? ""), [student]);
-  const hasName = plainName(student ?? "") !== "";
+  const hasName = normalizeName(student ?? "") !== "";
   const remark = hasName ? t.node("variantsFor", { student: student! }) : t.node("aboutName");
   return (
     <form
       className="lc-panel lc-receipt"
       onSubmit={(event) => {
         event.preventDefault();
-        const isEmpty = plainName(typed) === "";
+        const isEmpty = normalizeName(typed) === "";
         setRefused(isEmpty);
         if (!isEmpty) onName(typed.trim());
       }}

@@ -1,6 +1,6 @@
 /** What a student should know before handing in. */
 import type { assignmentMessages } from "@lightcone/base";
-import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/notebook/exercises";
 import type { ReactNode } from "react";
 import type { AssignmentData, Part } from "../../session/assignment/assignment.ts";
 import type { Row, View } from "../../session/assignment/assignment-session.ts";
@@ -44,7 +44,7 @@ function stateOf(row: Row): OpenTask["state"] | null {
   const { tasks } = row.part;
   const earned = pointsOf(tasks, row);
   if (earned === null) return "unchecked";
-  return earned < sumOfPoints(tasks.map(({ points }) => points)) ? "unfinished" : null;
+  return earned < sumPoints(tasks.map(({ points }) => points)) ? "unfinished" : null;
 }
 
 /** Why the receipt is probably not the one that the student wants; undefined if nothing suggests that. */

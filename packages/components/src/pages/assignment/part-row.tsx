@@ -1,5 +1,11 @@
 import { assignmentMessages } from "@lightcone/base";
-import { passedStages, passesAll, score, sumOfPoints, type ScoredTask } from "@lightcone/notebook/exercises";
+import {
+  countPassedStages,
+  passesAll,
+  scoreAnswer,
+  sumPoints,
+  type ScoredTask,
+} from "@lightcone/notebook/exercises";
 import type { Part } from "../../session/assignment/assignment.ts";
 import type { AssignmentSession, Row } from "../../session/assignment/assignment-session.ts";
 import type { Outcome } from "../../session/assignment/results.ts";
@@ -9,7 +15,7 @@ import { useMessages } from "../../ui/page/language.tsx";
 export function pointsOf(tasks: readonly ScoredTask[], row: Row | undefined): number | null {
   const status = row?.status;
   if (typeof status !== "object") return status === "untouched" ? 0 : null;
-  return sumOfPoints(tasks.map((task) => score(task, status.answer, status.starter)));
+  return sumPoints(tasks.map((task) => scoreAnswer(task, status.answer, status.starter)));
 }
 
 type Props = { readonly part: Part; readonly row: Row | undefined; readonly session: AssignmentSession };
@@ -78,7 +84,7 @@ export function PartRow({ part, row, session }: Props) {
 }
 
 function Points({ tasks, row }: Pick<Props, "row"> & Pick<Part, "tasks">) {
-  return <Earned earned={pointsOf(tasks, row)} possible={sumOfPoints(tasks.map(({ points }) => points))} />;
+  return <Earned earned={pointsOf(tasks, row)} possible={sumPoints(tasks.map(({ points }) => points))} />;
 }
 
 export function Earned({ earned, possible }: { readonly earned: number | null; readonly possible: number }) {
@@ -122,7 +128,7 @@ function Status({ row: { part, status } }: { readonly row: Row }) {
   if ("stages" in part)
     return (
       <>
-        {t.node("stageFails", { number: passedStages(status.answer) + 1 })} {error}
+        {t.node("stageFails", { number: countPassedStages(status.answer) + 1 })} {error}
       </>
     );
   if ("error" in last)

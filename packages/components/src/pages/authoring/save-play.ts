@@ -1,8 +1,8 @@
 /** Writes a play into the cell that shows its scene, runs the cell to see that the new code is right, and saves it. */
 import { faultCode, type Fork, type ForkEdit, readExecution } from "@lightcone/diagrams/executions";
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { inputId } from "@lightcone/notebook/inputs";
-import { solutionProperty, withSolution } from "@lightcone/notebook/with-solution";
+import { toInputId } from "@lightcone/notebook/inputs";
+import { formatSolution, insertSolution } from "@lightcone/notebook/with-solution";
 import { rewritten } from "../../figures/fork/into-code.ts";
 import type { Shown } from "../../session/result.ts";
 import { isInputChanged } from "../../session/current-inputs.ts";
@@ -69,13 +69,13 @@ export async function saveSolution(
   const state = session.store.get();
   const { source } = state.cells[cell]!;
   const values = (goal.inputs ?? [])
-    .filter((name) => isInputChanged(state, inputId(name)))
-    .map((name) => [name, valueOf(state.inputs[inputId(name)]!, state.answers[inputId(name)])] as const);
+    .filter((name) => isInputChanged(state, toInputId(name)))
+    .map((name) => [name, valueOf(state.inputs[toInputId(name)]!, state.answers[toInputId(name)])] as const);
   const script = await findScript();
   if (script === null) return saver.refuse(cell, "scene", words.noScript);
   const solution = [...(values.length === 0 ? [] : [{ set: Object.fromEntries(values) }]), ...script];
-  const after = withSolution(source, goal.text, solution);
-  if (after === null) return saver.refuse(cell, "scene", words.noGoal(`${solutionProperty(solution)},`));
+  const after = insertSolution(source, goal.text, solution);
+  if (after === null) return saver.refuse(cell, "scene", words.noGoal(`${formatSolution(solution)},`));
   if (session.store.get().cells[cell]!.source !== source) return saver.refuse(cell, "scene", words.changed);
   const isRight = (shown: Shown) => solutionsIn(shown).some((stored) => isSamePlay(stored, solution));
   if ((await tryCode(scene, [after], isRight)) !== null) await saver.save(cell, "scene");
@@ -98,10 +98,13 @@ function objectionTo(scene: Scene, playedInputs: readonly string[]): Objection |
       holds: (now) => editsSeenBy(now, cell).some(({ id }) => id === other),
     };
   const input = inputsOf(scene).find(
-    ({ name }) => isInputChanged(state, inputId(name)) && !playedInputs.includes(name),
+    ({ name }) => isInputChanged(state, toInputId(name)) && !playedInputs.includes(name),
   );
   if (input === undefined) return null;
-  return { reason: words.otherInput(input.label), holds: (now) => isInputChanged(now, inputId(input.name)) };
+  return {
+    reason: words.otherInput(input.label),
+    holds: (now) => isInputChanged(now, toInputId(input.name)),
+  };
 }
 
 /** The inputs that a cell depends on, also through other cells. */

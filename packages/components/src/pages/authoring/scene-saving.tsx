@@ -1,7 +1,7 @@
 import { forkQuestion, readForkAnswer } from "@lightcone/diagrams/executions";
 import { editsOf, goalOf, outcomeOf, type Turn } from "@lightcone/diagrams/game";
 import { writeScript } from "@lightcone/opponent/client";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/notebook/exercises";
 import { useContext, useState } from "react";
 import { PictureIndexContext, ShownByContext } from "../../figures/context.ts";
 import type { PlayProps } from "../../figures/player/use-play.ts";
@@ -22,7 +22,7 @@ export function SceneSaving({ play, player }: PlayProps) {
   const { session, state, saver } = useSaver(cell);
   const [isWorking, setWorking] = useState(false);
   const isOfCell =
-    isLesson(session) && cell !== null && exerciseOfTest(cell) === null && saver.partOf(cell) === "cell";
+    isLesson(session) && cell !== null && parseTestId(cell) === null && saver.partOf(cell) === "cell";
   if (!isOfCell || play.picture.origin === "inner" || play.part?.of || isPresenting) return null;
 
   const { changes } = play;

@@ -1,7 +1,7 @@
 /** Compares the work from an embed with the reader's saved work. All functions are pure. */
 import { cellMessages, translator } from "@lightcone/base";
-import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { inputId, type InputValue } from "@lightcone/notebook/inputs";
+import { parseTestId } from "@lightcone/notebook/exercises";
+import { toInputId, type InputValue } from "@lightcone/notebook/inputs";
 import { isInputChanged } from "../../session/current-inputs.ts";
 import { valueOf, valueText } from "../../session/inputs.ts";
 import type { Lesson } from "../../session/lesson.ts";
@@ -34,15 +34,15 @@ export function arrivalOf(
   state: LessonState,
   t = translator(cellMessages),
 ): Arrival | null {
-  if (!Object.hasOwn(state.cells, id) || exerciseOfTest(id) !== null) return null;
+  if (!Object.hasOwn(state.cells, id) || parseTestId(id) !== null) return null;
   const cell = state.cells[id]!;
   const allowed = Object.entries(inputs).flatMap(([name, value]) => {
-    const input = state.inputs[inputId(name)];
+    const input = state.inputs[toInputId(name)];
     return input !== undefined && valueOf(input, value) === value ? [{ name, value, input }] : [];
   });
   const replaced = allowed.flatMap(({ name, value, input }) => {
-    const saved = valueOf(input, state.answers[inputId(name)]);
-    if (!isInputChanged(state, inputId(name)) || saved === value) return [];
+    const saved = valueOf(input, state.answers[toInputId(name)]);
+    if (!isInputChanged(state, toInputId(name)) || saved === value) return [];
     // The sentence that quotes the values may need them in English.
     return {
       label: input.label,

@@ -1,6 +1,6 @@
 /** The part of a lesson that one embed needs. All functions are pure. */
 import type { LessonCell, LessonInput } from "@lightcone/lessons";
-import { inputCell, inputId, notebook } from "@lightcone/notebook";
+import { createInputCell, toInputId, createNotebook } from "@lightcone/notebook";
 import type { ExerciseData, Lesson } from "../../session/lesson.ts";
 
 /** An exercise with the solution that its lesson's page has. */
@@ -38,20 +38,20 @@ export function embedsOf({ cells, inputs, exercises }: WholeLesson): (id: string
       },
     );
     const all = [...cells, ...answers].sort((one, other) => one.position.line - other.position.line);
-    return { all, related: notebook([...inputs.map((input) => inputCell(input)), ...all]) };
+    return { all, related: createNotebook([...inputs.map((input) => createInputCell(input)), ...all]) };
   }
   const usual = seenBy(null);
   return (id) => {
     const { all, related } = exercises.some(({ scene }) => scene === id) ? seenBy(id) : usual;
     const exercise = exercises.find((each) => each.id === id);
     const ofScene =
-      exercise?.scene === undefined ? [] : seenBy(exercise.scene).related.chainOf(exercise.scene);
-    const running = [...new Set([...related.chainOf(id), ...ofScene])];
-    const isRead = ({ name }: LessonInput) => running.includes(inputId(name));
+      exercise?.scene === undefined ? [] : seenBy(exercise.scene).related.getChain(exercise.scene);
+    const running = [...new Set([...related.getChain(id), ...ofScene])];
+    const isRead = ({ name }: LessonInput) => running.includes(toInputId(name));
     // An answer may use any name of the lesson, not only those that the solution uses.
     if (exercise !== undefined) {
       const placed = inputs.map((input) =>
-        ofScene.includes(inputId(input.name)) ? { ...input, cell: exercise.scene! } : input,
+        ofScene.includes(toInputId(input.name)) ? { ...input, cell: exercise.scene! } : input,
       );
       return {
         cells: all.filter((cell) => cell.id !== id),

@@ -1,6 +1,6 @@
 /** Puts the work from a link into its lesson. The code never runs by itself, and never replaces saved work without a choice. */
 import { cellMessages, translator } from "@lightcone/base";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import type { LessonSession } from "../../session/session.ts";
 import { arrivalOf, cellOfWork } from "./arrival.ts";
@@ -30,7 +30,7 @@ export async function receiveWork(session: LessonSession): Promise<void> {
       session.savedWork.choose(id, { source, original: cells[id]!.original });
     }
     for (const { name, value } of arrival.inputs)
-      session.setInput(name, value === inputs[inputId(name)]!.value ? null : value);
+      session.setInput(name, value === inputs[toInputId(name)]!.value ? null : value);
     session.savedWork.save();
     settle();
   };

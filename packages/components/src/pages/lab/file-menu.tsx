@@ -1,6 +1,6 @@
 import { labMessages, workMessages } from "@lightcone/base";
 import { decodeUnicode } from "@lightcone/lessons/encodings";
-import { answerInFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
+import { readAnswerFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
 import { useRef, useState, type ChangeEvent, type ComponentProps, type ReactNode } from "react";
 import { Note } from "../../ui/page/note.tsx";
 import { Menu } from "../../ui/menu.tsx";
@@ -93,7 +93,7 @@ function withFile({ currentTarget }: ChangeEvent<HTMLInputElement>, take: (file:
   if (file) take(file);
 }
 
-async function readAnswer(file: File, lab: string): Promise<ReturnType<typeof answerInFile>> {
+async function readAnswer(file: File, lab: string): Promise<ReturnType<typeof readAnswerFile>> {
   if (file.size > mostAnswerBytes)
     return `${file.name} is too large for an answer, which may have ${mostAnswerBytes / 1e3} kB. Choose your TypeScript file.`;
   const buffer = await file.arrayBuffer().catch(() => null);
@@ -101,5 +101,5 @@ async function readAnswer(file: File, lab: string): Promise<ReturnType<typeof an
   const text = decodeUnicode(new Uint8Array(buffer));
   if (text === null)
     return `${file.name} is not text in UTF-8. Save your TypeScript file as UTF-8, and choose it.`;
-  return answerInFile(file.name, text, lab);
+  return readAnswerFile(file.name, text, lab);
 }

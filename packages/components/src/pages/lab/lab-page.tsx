@@ -1,7 +1,7 @@
 "use client";
 import { labMessages } from "@lightcone/base";
-import { hashOf, labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
-import { impliedImports } from "@lightcone/notebook/implied-imports";
+import { hashText, labAnswer, listSuppliedFiles } from "@lightcone/notebook/exercises";
+import { listImpliedImports } from "@lightcone/notebook/implied-imports";
 import { useContext, useLayoutEffect, useState, useSyncExternalStore } from "react";
 import { useTextLanguage, useMessages, useTranslation } from "../../ui/page/language.tsx";
 import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts";
@@ -28,7 +28,7 @@ type Props = { readonly lab: LabData; readonly urls: Urls };
 export function LabPage({ lab, urls }: Props) {
   return (
     <AuthoringContext value={useAuthoringTools()}>
-      <OpenLab key={hashOf(JSON.stringify([lab.start, lab.tests, urls]))} lab={lab} urls={urls} />
+      <OpenLab key={hashText(JSON.stringify([lab.start, lab.tests, urls]))} lab={lab} urls={urls} />
     </AuthoringContext>
   );
 }
@@ -37,8 +37,11 @@ function OpenLab({ lab, urls }: Props) {
   const translation = useTranslation();
   const [context] = useState(() => {
     const opened = openSession((parts) => createLabSession(lab, parts), urls, true, translation);
-    const files = suppliedFiles(lab.tests).map(([id, source]) => ({ id, source }));
-    const implied = impliedImports(lab.tests).map((source, place) => ({ id: `implied-${place}`, source }));
+    const files = listSuppliedFiles(lab.tests).map(([id, source]) => ({ id, source }));
+    const implied = listImpliedImports(lab.tests).map((source, place) => ({
+      id: `implied-${place}`,
+      source,
+    }));
     return { ...opened, project: { ...opened.project, files, implied } };
   });
   useLayoutEffect(() => context.session.attach(), [context]);

@@ -1,5 +1,5 @@
 import { exerciseMessages, labMessages } from "@lightcone/base";
-import { checkingOrder } from "@lightcone/notebook/exercises";
+import { orderStages } from "@lightcone/notebook/exercises";
 import { useState } from "react";
 import { useNotebook } from "../../ui/page/context.ts";
 import { runOf, statusOf, type LabData, type StageData, type StageStatus } from "../../session/lab/lab.ts";
@@ -37,7 +37,7 @@ export function Results({ lab, check, onCheck, onStage }: Props) {
   if (check === null) return <p className="lc-remark">{ofExercise.node("notChecked")}</p>;
   const goal = lab.stages[check.goal.number - 1]!;
   const status = (stage: StageData) => statusOf(runOf(state, stage), check.answer);
-  const blocking = checkingOrder(lab.stages, goal).find((stage) => status(stage) !== "passes");
+  const blocking = orderStages(lab.stages, goal).find((stage) => status(stage) !== "passes");
   const shown = chosen?.check === check ? chosen.stage : (blocking ?? goal);
   const next = lab.stages[goal.number];
   const hasPassed = !check.isRunning && blocking === undefined;

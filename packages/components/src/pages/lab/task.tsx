@@ -1,5 +1,5 @@
 import { labMessages } from "@lightcone/base";
-import { labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
+import { labAnswer, listSuppliedFiles } from "@lightcone/notebook/exercises";
 import { useState, type ReactNode } from "react";
 import { Html } from "../../lesson/exercise/html.tsx";
 import { findMark } from "../../session/lesson-state.ts";
@@ -32,7 +32,7 @@ export function Task({ lab, stage }: Props) {
       <StageRemark stage={stage} />
       <Html html={stage.taskHtml} />
       <p className="lc-choices">
-        {suppliedFiles(lab.tests).map(([path, text]) => (
+        {listSuppliedFiles(lab.tests).map(([path, text]) => (
           <button
             key={path}
             type="button"

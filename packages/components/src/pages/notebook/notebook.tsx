@@ -1,5 +1,5 @@
 "use client";
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import { useContext, useLayoutEffect, useState, type ReactNode } from "react";
 import { SourceHost } from "../../ui/sources/source-view.tsx";
 import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts";
@@ -27,7 +27,7 @@ export type NotebookProps = {
 export function Notebook(props: NotebookProps) {
   // A lesson whose code or modules its author has just changed gets a new notebook, like another lesson.
   const { cells, inputs = [], exercises = [], repairHelp } = props.lesson;
-  const version = hashOf(
+  const version = hashText(
     `${cells.map((cell) => `${cell.id}\n${cell.source}`).join("\n")}${JSON.stringify([inputs, exercises, repairHelp])}`,
   );
   const { entryPoints, choices } = props.urls;

@@ -2,7 +2,7 @@
 import type { LessonCell, LessonInput } from "@lightcone/lessons";
 import type { Block, NotebookDocument } from "@lightcone/lessons/notebook";
 import * as notebook from "@lightcone/notebook";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { chainFor } from "../../session/chain.ts";
 import { sourcesSeenBy } from "../../session/environment.ts";
 import { valueOf } from "../../session/inputs.ts";
@@ -65,7 +65,7 @@ async function wholeLesson({ lesson, store }: LessonSession): Promise<NotebookDo
       const own = cells[block.id];
       return own !== undefined && isEdited(own) ? { ...block, source: own.source } : block;
     }
-    const id = inputId(block.input.name);
+    const id = toInputId(block.input.name);
     return inputs[id] === undefined ? block : inputBlock(inputs[id], valueOf(inputs[id], answers[id]));
   });
   return { ...written, blocks };

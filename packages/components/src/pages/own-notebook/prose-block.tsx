@@ -5,7 +5,7 @@ import {
   type InputBlock,
   type TextBlock,
 } from "@lightcone/lessons/notebook";
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { type ComponentProps, type KeyboardEvent, useId, useState } from "react";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -108,7 +108,7 @@ const inputHint = "Cells read the value by its name. Escape applies your changes
 /** An input that changes an output is shown above that output, so that the reader sees both. */
 function InputInPlace({ input }: Pick<InputBlock, "input">) {
   const { session, state } = useNotebook(null);
-  const shown = state.inputs[inputId(input.name)];
+  const shown = state.inputs[toInputId(input.name)];
   const cell = session.cells().find(({ id }) => id === shown?.cell);
   return (
     <>

@@ -1,5 +1,5 @@
 /** The page shows an input once, beside one cell. A slide with another output that follows the input borrows it from there. */
-import { inputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/notebook/inputs";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import type { Lesson } from "../../session/lesson.ts";
 
@@ -9,7 +9,7 @@ export function inputLender(all: readonly Element[], { inputs = [], ancestors = 
   const controls = new Map<string, Element>();
   for (const { name, cell } of inputs) {
     const group = cell && anchored.get(cellAnchor(cell))?.querySelector(".lc-controls");
-    if (group) controls.set(inputId(name), group);
+    if (group) controls.set(toInputId(name), group);
   }
   const cellsByAnchor = new Map(Object.keys(ancestors).map((id) => [cellAnchor(id), id]));
 

@@ -1,5 +1,5 @@
 import {
-  hashOf,
+  hashText,
   receiptFormat,
   type AssignmentReceipt,
   type DrillTry,
@@ -43,7 +43,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
   const saved = slugs.map((slug) => openSavedAnswers(assignment, slug, host));
   const tried = openSavedTries(assignment.id, host);
   const followed = [...saved, tried];
-  const tests = parts.map((part) => hashOf(JSON.stringify([version, part, lessons[part.lesson]])));
+  const tests = parts.map((part) => hashText(JSON.stringify([version, part, lessons[part.lesson]])));
   const results = openResults(4 * parts.length);
   /** The keys of the checks that the reader has asked for in this visit. */
   const asked = new Set<string>();
@@ -59,7 +59,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
     const own = answerTo(part);
     const answer = (own.usesPassed ? own.passed : null) ?? own.current;
     const handedIn = { lesson, exercise, answer, uses: own.uses };
-    const key = `${tests[place]} ${hashOf(JSON.stringify(handedIn))}`;
+    const key = `${tests[place]} ${hashText(JSON.stringify(handedIn))}`;
     const unchecked = asked.has(key) || isOwn(part, handedIn) ? "waiting" : "foreign";
     const status = running?.key === key ? "checking" : (results.get(key) ?? unchecked);
     return { ...own, part, handedIn, key, status: answer === start ? "untouched" : status };

@@ -1,4 +1,9 @@
-import { assignedSeed, plainName, solvedVariants, type DrillTry } from "@lightcone/notebook/exercises";
+import {
+  deriveAssignedSeed,
+  normalizeName,
+  countSolvedVariants,
+  type DrillTry,
+} from "@lightcone/notebook/exercises";
 import type { AssignedDrill } from "./assignment.ts";
 
 /** How far a student is in a drill, and which variant comes next. */
@@ -9,10 +14,10 @@ export function drillProgress(
   tries: readonly DrillTry[],
 ) {
   const next = { student, number: (tries.at(-1)?.number ?? 0) + 1 };
-  const seed = assignedSeed(assignment, drill.id, next);
-  const solved = solvedVariants(drill.terms, tries);
+  const seed = deriveAssignedSeed(assignment, drill.id, next);
+  const solved = countSolvedVariants(drill.terms, tries);
   const left = drill.terms.tries - next.number + 1;
-  const hasName = plainName(student) !== "";
+  const hasName = normalizeName(student) !== "";
   return {
     next,
     seed,

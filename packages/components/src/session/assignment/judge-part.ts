@@ -1,5 +1,5 @@
 /** Runs the public checks that `grade` runs. This file loads only if there is an answer to check. */
-import { judgingPlan, type AnswerRequest } from "@lightcone/notebook";
+import { planJudging, type AnswerRequest } from "@lightcone/notebook";
 import { passesAll, type ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { judgmentIn } from "../judgment.ts";
 import type { CellResult } from "../result.ts";
@@ -18,7 +18,7 @@ export async function judgePart(
 
   async function outcomesOf(code: string): Promise<Outcome[]> {
     if ("test" in part) {
-      const plan = judgingPlan(lessons[part.lesson]!, part.test, code, uses);
+      const plan = planJudging(lessons[part.lesson]!, part.test, code, uses);
       for (const { request, error } of plan.earlier) if (!passesAll(await judge(request))) return [{ error }];
       return [await judge(plan.request)];
     }

@@ -1,5 +1,5 @@
 /** Follows the student's name, and the answers to the variants of assigned drills. */
-import { countedTries, type DrillTry } from "@lightcone/notebook/exercises";
+import { selectCountedTries, type DrillTry } from "@lightcone/notebook/exercises";
 import { initialState } from "../lesson-state.ts";
 import { createSavedWork, storageTrouble } from "../saved-work.ts";
 import { nameRow, type StudentName } from "../saved-work/student-name.ts";
@@ -31,7 +31,7 @@ export function openSavedTries(assignment: string, host: SessionParts) {
   };
 
   const triesAt = (drill: AssignedDrill): DrillTry[] =>
-    countedTries(triesIn(Object.entries(store.get().answers), assignment, drill), drill.terms);
+    selectCountedTries(triesIn(Object.entries(store.get().answers), assignment, drill), drill.terms);
 
   function addTry(drill: AssignedDrill, given: DrillTry) {
     if (triesAt(drill).some(({ number }) => number === given.number)) return;

@@ -1,10 +1,10 @@
 /** How the pages of labs and assignments judge a stage. They load this file when they need it. */
-import { labAnswer, testId, type LabTests, type SeedChoice } from "@lightcone/notebook/exercises";
-import { stageRequest } from "@lightcone/notebook/labs";
+import { labAnswer, toTestId, type LabTests, type SeedChoice } from "@lightcone/notebook/exercises";
+import { createStageRequest } from "@lightcone/notebook/labs";
 import type { CellResult } from "../result.ts";
 import { failure, type Execute } from "../runner.ts";
 
-export { cellsOfTests } from "@lightcone/notebook/labs";
+export { createTestCells } from "@lightcone/notebook/labs";
 
 export type StageCheck = {
   readonly tests: LabTests;
@@ -19,7 +19,7 @@ export async function judgeStage(
   { tests, checks, answer, seeds }: StageCheck,
   execute: Execute,
 ): Promise<CellResult> {
-  const request = stageRequest(tests, checks, answer, seeds);
-  if ("error" in request) return failure(testId(labAnswer), request.error);
+  const request = createStageRequest(tests, checks, answer, seeds);
+  if ("error" in request) return failure(toTestId(labAnswer), request.error);
   return execute({ ...request, sharesCode: true });
 }

@@ -1,4 +1,4 @@
-import { checkingOrder, labAnswer, labSlug } from "@lightcone/notebook/exercises";
+import { orderStages, labAnswer, toLabSlug } from "@lightcone/notebook/exercises";
 import { initialState, type Run } from "../lesson-state.ts";
 import { createPlays } from "../play/plays.ts";
 import { createRunner } from "../runner.ts";
@@ -16,7 +16,7 @@ export type LabSession = CourseSession & {
 };
 
 export function createLabSession(lab: LabData, parts: SessionParts): LabSession {
-  const slug = labSlug(lab.name);
+  const slug = toLabSlug(lab.name);
   const cells = [{ id: labAnswer, title: lab.title, source: lab.start }];
   const notRun: Run = { phase: "none" };
   const checks = Object.fromEntries(lab.stages.map((stage) => [testOf(stage), notRun]));
@@ -39,7 +39,7 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
     const sources = withFiles(lab, [{ id: labAnswer, source: answerIn(store.get()) }]);
     runner.prepare(sources, async () => {
       const tools = await jobs.tools(sources); // the runner has loaded them
-      return { shared: tools.cellsOfTests(lab.tests), expected: [] };
+      return { shared: tools.createTestCells(lab.tests), expected: [] };
     });
   }
 
@@ -51,7 +51,7 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
     const answer = (checked = answerIn(store.get()));
     savedWork.save(); // save first: the run may crash the page
     const status = (stage: StageData) => statusOf(runOf(store.get(), stage), answer);
-    for (const stage of checkingOrder(lab.stages, goal)) {
+    for (const stage of orderStages(lab.stages, goal)) {
       if (stage === goal || status(stage) !== "passes") await runner.run(testOf(stage));
       isPrepared = false;
       if (asked !== request) return;

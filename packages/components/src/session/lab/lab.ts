@@ -1,9 +1,9 @@
 import {
-  hashOf,
+  hashText,
   labAnswer,
-  labSlug,
+  toLabSlug,
   receiptFormat,
-  testId,
+  toTestId,
   type Receipt2,
 } from "@lightcone/notebook/exercises";
 import type { OutlinedTests } from "@lightcone/notebook/labs";
@@ -44,7 +44,7 @@ export type StageData = {
 };
 
 /** The id of the run of the new checks of a stage. */
-export const testOf = ({ id }: StageData): string => testId(id);
+export const testOf = ({ id }: StageData): string => toTestId(id);
 
 export const runOf = ({ checks }: LessonState, stage: StageData): Run => checks[testOf(stage)]!;
 
@@ -70,10 +70,10 @@ export const receiptOf = ({ name, tests, packages }: LabData, answer: string) =>
   ({
     format: receiptFormat,
     version: 2,
-    lesson: labSlug(name),
+    lesson: toLabSlug(name),
     exercise: labAnswer,
     answer,
-    cells: [{ id: labAnswer, hash: hashOf(answer) }],
+    cells: [{ id: labAnswer, hash: hashText(answer) }],
     seed: 1,
     budget: tests.budget,
     packages,

@@ -1,5 +1,5 @@
 /** How the marks of a lab's stages follow their checks. */
-import { hashOf, labAnswer, labSlug } from "@lightcone/notebook/exercises";
+import { hashText, labAnswer, toLabSlug } from "@lightcone/notebook/exercises";
 import { findMark, type Run } from "../lesson-state.ts";
 import { findStaleCode, recheckMarks, type RecheckOutcome, type RunUnseen } from "../rechecks.ts";
 import type { SavedWork } from "../saved-work.ts";
@@ -10,7 +10,7 @@ import { stageJobs } from "./stage-jobs.ts";
 
 export function createStageMarks(lab: LabData, store: Store, savedWork: SavedWork, parts: SessionParts) {
   const { stages } = lab;
-  const checks = hashOf(
+  const checks = hashText(
     JSON.stringify([parts.libraryVersion, lab.tests, stages.map((stage) => [stage.checks, stage.reference])]),
   );
   /** For each code that was checked again, its status in the stages from the first on. */
@@ -56,7 +56,7 @@ export function createStageMarks(lab: LabData, store: Store, savedWork: SavedWor
     },
     attach() {
       const ids = stages.map(({ id }) => id).toReversed();
-      return recheckMarks({ slug: labSlug(lab.name), ids, checks, isOwn, judge }, store, savedWork, parts);
+      return recheckMarks({ slug: toLabSlug(lab.name), ids, checks, isOwn, judge }, store, savedWork, parts);
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Whether the reader's run of a shared notebook is the one that was shared. All functions are pure. */
 import type { Block, PictureFaults, SharedNotebook } from "@lightcone/lessons/notebook";
-import { hashOf } from "@lightcone/notebook/exercises";
-import { inputId } from "@lightcone/notebook/inputs";
+import { hashText } from "@lightcone/notebook/exercises";
+import { toInputId } from "@lightcone/notebook/inputs";
 import type { LessonState } from "../lesson-state.ts";
 import { shownOutput } from "../shown-output.ts";
 import type { CellResult, Output } from "../result.ts";
@@ -36,7 +36,7 @@ export function fingerprintOf(result: CellResult): string | null {
   if (only !== null) return only;
   if (!known.has(result)) {
     const parts = outputs.map((output) => executionIn(output) ?? output);
-    known.set(result, hashOf(JSON.stringify([parts, error?.kind ?? null])).slice(-8));
+    known.set(result, hashText(JSON.stringify([parts, error?.kind ?? null])).slice(-8));
   }
   return known.get(result)!;
 }
@@ -100,7 +100,7 @@ export const hasSameFaults = (a: PictureFaults, b: PictureFaults): boolean =>
 const whatRuns = (blocks: readonly Block[]): ReadonlyMap<string, string> =>
   new Map(
     blocks.flatMap((block): [string, string][] => {
-      if (block.kind === "input") return [[inputId(block.input.name), JSON.stringify(block.input.value)]];
+      if (block.kind === "input") return [[toInputId(block.input.name), JSON.stringify(block.input.value)]];
       return block.kind === "code" ? [[block.id, `${block.seed} ${block.budget} ${block.source}`]] : [];
     }),
   );

@@ -2,7 +2,7 @@
 import type { LessonCell, LessonInput } from "@lightcone/lessons";
 import { lessonOf, type Block } from "@lightcone/lessons/notebook";
 import * as notebook from "@lightcone/notebook";
-import { inputId, type InputValue } from "@lightcone/notebook/inputs";
+import { toInputId, type InputValue } from "@lightcone/notebook/inputs";
 import { createAutoRun } from "../auto-run.ts";
 import { cellJobs } from "../cell-jobs.ts";
 import { needsNow } from "../chain.ts";
@@ -95,7 +95,7 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
 
   /** A value that is only shown covers the notebook's own, which stays as it is. Null uncovers that again. */
   function showInput(name: string, value: InputValue | null) {
-    movedInput = inputId(name);
+    movedInput = toInputId(name);
     const { answers, done } = store.get();
     const { [movedInput]: shown = null, ...others } = answers;
     if (value !== shown)
@@ -132,7 +132,7 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
         if (asked === request) await runner.run(id, { isOneOfMany });
       }
     },
-    isInputShown: (name) => inputId(name) in store.get().answers,
+    isInputShown: (name) => toInputId(name) in store.get().answers,
     restoreInput: (name) => showInput(name, null),
     setInput(name, value, { isShown = false } = {}) {
       if (isShown || value === null) return showInput(name, value);

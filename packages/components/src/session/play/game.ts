@@ -1,8 +1,8 @@
 /** A game in its page: its goal, its inputs, and the code that produced it. */
 import type { playerMessages } from "@lightcone/base";
 import { goalOf, type StoredGoal } from "@lightcone/diagrams/game";
-import { hashOf } from "@lightcone/notebook/exercises";
-import { inputCell, inputId, inputNameOf } from "@lightcone/notebook/inputs";
+import { hashText } from "@lightcone/notebook/exercises";
+import { createInputCell, toInputId, parseInputId } from "@lightcone/notebook/inputs";
 import type { CellSource } from "../result.ts";
 import { isLocked, passedAnswer } from "../accepted.ts";
 import { valueOf } from "../inputs.ts";
@@ -36,17 +36,17 @@ function gameIn(
   goal: StoredGoal,
 ) {
   const { cell, picture } = address;
-  const inputs = (goal.inputs ?? []).flatMap((name) => state.inputs[inputId(name)] ?? []);
+  const inputs = (goal.inputs ?? []).flatMap((name) => state.inputs[toInputId(name)] ?? []);
   const { from, isCurrent } = drawnOutput(state, cell);
   const { run } = state.cells[cell]!;
   const drawn = drawnRun(run);
   const chain = from === "run" && drawn.phase === "ended" ? drawn.chain : [];
   const changed = chain
     .filter((ran) => !isLesson(session) || !isOfLesson(asSeenBy(state, cell), ran))
-    .filter(({ id }) => !inputs.some(({ name }) => inputId(name) === id));
+    .filter(({ id }) => !inputs.some(({ name }) => toInputId(name) === id));
   // Other inputs may choose another goal or another protocol, so each of their settings is a game of its own.
-  const others = changed.filter(({ id }) => inputNameOf(id) !== null).map(({ source }) => source);
-  const variant = others.length === 0 ? `${picture}` : `${picture}.${hashOf(others.join())}`;
+  const others = changed.filter(({ id }) => parseInputId(id) !== null).map(({ source }) => source);
+  const variant = others.length === 0 ? `${picture}` : `${picture}.${hashText(others.join())}`;
   const idOf = (achievement: Achievement) => achievementId(achievement, cell, variant);
   const isOfRun =
     drawn.phase === "ended" &&
@@ -55,7 +55,7 @@ function gameIn(
   const error =
     run.phase === "ended" && run.kept && shownOutput(state, cell).from === "run" ? run.result.error : null;
   const ownCode = editsSeenBy(state, cell);
-  const codeHash = hashOf(JSON.stringify(ownCode.map(({ source }) => source).sort()));
+  const codeHash = hashText(JSON.stringify(ownCode.map(({ source }) => source).sort()));
   const repaired = state.done[idOf("repaired")];
   const namedBy = exerciseOfScene(state, cell);
   const repairCell = namedBy ?? goal.repair?.cell ?? cell;
@@ -77,10 +77,10 @@ function gameIn(
     /** The inputs with which it is played, and their values on the screen. */
     inputs,
     setting: Object.fromEntries(
-      inputs.map((input) => [input.name, valueOf(input, state.answers[inputId(input.name)])]),
+      inputs.map((input) => [input.name, valueOf(input, state.answers[toInputId(input.name)])]),
     ),
     /** Whether the opponent has chosen the value of an input. */
-    hasShownInputs: chain.some(({ id }) => session.isInputShown(inputNameOf(id) ?? "")),
+    hasShownInputs: chain.some(({ id }) => session.isInputShown(parseInputId(id) ?? "")),
     /** How the code of the scene differs from the lesson's, apart from the game's inputs. It is empty if it does not. */
     edits: changed.map(({ source }) => source).join("\n"),
     /** Whether the code on the screen is the reader's, as all code of a notebook is. */
@@ -150,5 +150,7 @@ export function awardMark(
 
 function isOfLesson({ inputs, references, cells }: LessonState, { id, source }: CellSource): boolean {
   const input = inputs[id];
-  return source === (input ? inputCell(input).source : (references[id]?.solution ?? cells[id]?.original));
+  return (
+    source === (input ? createInputCell(input).source : (references[id]?.solution ?? cells[id]?.original))
+  );
 }

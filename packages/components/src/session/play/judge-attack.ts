@@ -59,7 +59,7 @@ async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game) {
     original: cells[id]!.original,
     isSetup: goal.hasChecks === true, // with checks, only one cell may change
   }));
-  const edit = rules.editOfRules(edits, goal.repair && repairCell);
+  const edit = rules.findRuleEdit(edits, goal.repair && repairCell);
   if (edit === undefined) return { isRealTry: edits.some(rules.changesCode), objection: null };
   const name = session.cells().find(({ id }) => id === edit.id)?.title ?? edit.id;
   return {

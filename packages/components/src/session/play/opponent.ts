@@ -1,7 +1,7 @@
 /** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
 import { type GameSearchResult, isSameSetting, parseScript, searchGame } from "@lightcone/opponent/client";
-import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
+import { applySolution, listSettings } from "@lightcone/notebook/input-values";
 import { isLesson, runsCells } from "../session.ts";
 import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
 import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";
@@ -96,8 +96,8 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
       ask: (question, options) =>
         game.session.ask(address.cell, { shown: address.picture, question }, { ...options, signal }),
       runs: game.runs,
-      sample: settingsOf(game.inputs, game.goal.solution),
-      usual: settingAfter(game.inputs),
+      sample: listSettings(game.inputs, game.goal.solution),
+      usual: applySolution(game.inputs),
       current: setting,
       isAttack: purpose === "attack",
       // Edited code may not need all moves of the author's solution.

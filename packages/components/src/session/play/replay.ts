@@ -8,7 +8,7 @@ import {
   readReplay,
   type ReplayQuestion,
 } from "@lightcone/opponent/client";
-import { type Setting, settingAfter } from "@lightcone/notebook/input-values";
+import { type Setting, applySolution } from "@lightcone/notebook/input-values";
 import { valueOf } from "../inputs.ts";
 import { awardMark, type Game } from "./game.ts";
 import type { FailedAttack, Play, ShownPlay } from "./play.ts";
@@ -36,7 +36,7 @@ function readersAttack({ savedAttack, inputs }: Game): KnownAttack | null {
     owner: "reader",
     run: saved.run,
     turns: saved.turns,
-    setting: settingAfter(inputs, [{ set: values }]),
+    setting: applySolution(inputs, [{ set: values }]),
   };
 }
 
@@ -45,7 +45,7 @@ function authorsAttack(play: Play, { inputs, goal }: Game): KnownAttack | null {
   const run = originalScene(play).positions.findLastIndex((position) => goalOf(position)?.solution);
   return run === -1
     ? null
-    : { owner: "author", run, turns: null, setting: settingAfter(inputs, goal.solution) };
+    : { owner: "author", run, turns: null, setting: applySolution(inputs, goal.solution) };
 }
 
 /** The reader's attack against the code on the screen, or else the author's; null if neither can be played. */

@@ -1,7 +1,7 @@
 import { gameMessages, translator } from "@lightcone/base";
 import { explainInconclusive, searchGame } from "@lightcone/opponent/client";
 import { translationFor } from "@lightcone/lessons/catalog";
-import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
+import { applySolution, listSettings } from "@lightcone/notebook/input-values";
 import { expect, test } from "vitest";
 import { describeProgress } from "./search-progress.ts";
 import { verdictOn } from "./verdict.ts";
@@ -35,8 +35,8 @@ async function search(answer, { inputs = [], runs = [0], current = {} } = {}) {
   const finding = await searchGame({
     ask,
     runs,
-    sample: settingsOf(inputs, goal.solution),
-    usual: settingAfter(inputs),
+    sample: listSettings(inputs, goal.solution),
+    usual: applySolution(inputs),
     current,
     isAttack: true,
     onStatus() {},
@@ -113,7 +113,7 @@ test("the progress of a search has the language of the lesson", async () => {
   await searchGame({
     ask,
     runs: [0, 1],
-    sample: settingsOf([], []),
+    sample: listSettings([], []),
     usual: {},
     current: {},
     isAttack: true,

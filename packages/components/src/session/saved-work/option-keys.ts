@@ -1,12 +1,12 @@
 /** A saved choice is a list of positions. The keys that are saved with it find its options again after the author has moved them. */
-import { hashOf } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/notebook/exercises";
 import type { Answer, Json } from "./work.ts";
 
 type Option = { readonly label: string; readonly isRight: boolean };
 
 /** A key is "+" for a ticked option or "-" for another, and a short hash of its label. */
 export const makeOptionKeys = (options: readonly Option[]): string[] =>
-  options.map(({ label, isRight }) => (isRight ? "+" : "-") + hashOf(label).slice(-4));
+  options.map(({ label, isRight }) => (isRight ? "+" : "-") + hashText(label).slice(-4));
 
 const hasSameLabel = (key: string, other: string | undefined) => key.slice(1) === other?.slice(1);
 

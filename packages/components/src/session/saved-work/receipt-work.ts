@@ -1,6 +1,6 @@
 /** Turns a receipt into rows of saved work, so that the usual import can restore it. */
 import { restoreMessages, type Translator, translator } from "@lightcone/base";
-import { labOfSlug, plainName } from "@lightcone/notebook/exercises";
+import { parseLabSlug, normalizeName } from "@lightcone/notebook/exercises";
 import type { ReceiptContent } from "./read-receipt.ts";
 import { nameRow, studentNameIn } from "./student-name.ts";
 import { savedTry, triesIn, tryPrefix, type DrillName } from "./tries.ts";
@@ -45,7 +45,7 @@ export function workInReceipt(
     ...code.remarks,
     ...tries.remarks,
   ];
-  if (student !== "" && own !== "" && plainName(own) !== plainName(student))
+  if (student !== "" && own !== "" && normalizeName(own) !== normalizeName(student))
     remarks.unshift(t("otherStudent", { student, own }));
   // A receipt has no id of its course, and a title may change.
   if (course !== tasks.course) remarks.unshift(t("otherCourse", { course, own: tasks.course }));
@@ -102,7 +102,7 @@ function findTask(tasks: readonly CodeTask[], lesson: string, id: string): CodeT
   return (
     named.find(({ slug }) => slug === lesson) ??
     named.find(({ formerSlugs }) => formerSlugs.includes(lesson)) ??
-    (named.length === 1 && labOfSlug(lesson) === null ? named[0] : undefined)
+    (named.length === 1 && parseLabSlug(lesson) === null ? named[0] : undefined)
   );
 }
 
@@ -111,7 +111,9 @@ function staysAside({ slug, id }: CodeTask, source: string, { edits, progress }:
   const versions = edits.filter(({ lesson, cell }) => lesson === slug && cell === id);
   const same = versions.filter((version) => version.source === source);
   if (same.length > 0) return !same.some(isLive);
-  const isSolved = progress.some((row) => row.lesson === slug && (row.id === id || labOfSlug(slug) !== null));
+  const isSolved = progress.some(
+    (row) => row.lesson === slug && (row.id === id || parseLabSlug(slug) !== null),
+  );
   return isSolved && !versions.some(isLive);
 }
 

@@ -1,6 +1,6 @@
 import { cellMessages, inOneLanguage } from "@lightcone/base";
 import type { LessonInput } from "@lightcone/lessons";
-import { type InputValue, inputId } from "@lightcone/notebook/inputs";
+import { type InputValue, toInputId } from "@lightcone/notebook/inputs";
 import { type ReactNode, useId } from "react";
 import { useCells } from "../page/context.ts";
 import { useIsHydrated } from "../hydration.ts";
@@ -74,13 +74,13 @@ type InputOf<K extends Kind> = Extract<LessonInput, { kind: K }>;
 export function useInput<K extends Kind>(name: string, kind: K) {
   const { session, state } = useCells(null);
   const id = useId();
-  const input = state.inputs[inputId(name)];
+  const input = state.inputs[toInputId(name)];
   if (input?.kind !== kind) throw new Error(`The lesson “${session.slug}” has no ${kind} “${name}”.`);
   type Value = InputOf<K>["value"];
   return {
     id,
     input: input as InputOf<K>,
-    value: valueOf(input, state.answers[inputId(name)]) as Value,
+    value: valueOf(input, state.answers[toInputId(name)]) as Value,
     prepare: session.prepare,
     setValue: (value: Value) => session.setInput(name, value === input.value ? null : value),
   };

@@ -1,5 +1,5 @@
 import { courseSources, packageTypes } from "@lightcone/notebook/module-names";
-import { homesNeededBy } from "@lightcone/notebook/root-module";
+import { findNeededSourceModules } from "@lightcone/notebook/root-module";
 import type { EntryPoints, Sources } from "../../session/entry-points/entry-points.ts";
 import type { CellSource } from "../../session/result.ts";
 import type { Beginning, Opened } from "./source-view.tsx";
@@ -25,7 +25,7 @@ export function firstFile(sources: Sources, cells: readonly CellSource[]): Begin
   const paths = Object.keys(sources).filter((path) => !isEntryPointFile(path));
   const named = cells.flatMap(({ source }) => [
     ...source.matchAll(/["'](lightcone|course)\/([^"'\s]+)["']/g),
-    ...homesNeededBy(source).map((home) => /(lightcone)\/(.+)/.exec(home)!),
+    ...findNeededSourceModules(source).map((home) => /(lightcone)\/(.+)/.exec(home)!),
   ]);
   for (const [, owner, name = ""] of named) {
     const [main = "", ...inner] = name.split("/");

@@ -1,5 +1,5 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "react";
-import { tokens } from "@lightcone/notebook/patterns";
+import { tokenize } from "@lightcone/notebook/patterns";
 import type { Sources } from "../../session/entry-points/entry-points.ts";
 import { useBackToClose } from "../page/use-back-to-close.ts";
 import { isEntryPointFile } from "./imported-sources.ts";
@@ -123,7 +123,7 @@ function Listing({ text, line, label }: ListingProps) {
         {Array.from({ length: count }, (_, place) => place + 1).join("\n")}
       </span>
       <code>
-        {tokens(text.trimEnd()).map(({ kind, text }, place) => (
+        {tokenize(text.trimEnd()).map(({ kind, text }, place) => (
           <span key={place} className={`lc-token-${kind}`}>
             {text}
           </span>

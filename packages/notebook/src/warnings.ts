@@ -1,13 +1,13 @@
-import { definitionFor, type Definitions } from "./definitions.ts";
-import { treeOf } from "./habits/tree.ts";
-import { inputNameOf } from "./inputs.ts";
+import { resolveReference, type Definitions } from "./definitions.ts";
+import { parseTree } from "./habits/tree.ts";
+import { parseInputId } from "./inputs.ts";
 import { parseCell } from "./parse-cell.ts";
 import type { CellText, PrivateName } from "./private-names.ts";
-import { unused } from "./problems.ts";
+import { suggestUnusedName } from "./problems.ts";
 import type { CellProblem } from "./rules.ts";
 
 /** Something that a reader should know about a cell, although the cell runs. */
-export type NotebookRemark = CellProblem & {
+export type NotebookWarning = CellProblem & {
   readonly cell: string;
   readonly name: string;
   /** The cell lacks this name, rather than having its own. */
@@ -15,23 +15,23 @@ export type NotebookRemark = CellProblem & {
 };
 
 /** Explains to the reader which cells use which definition of a name. */
-export const remarksOf = (
+export const warnAboutPrivateNames = (
   names: ReadonlyMap<string, readonly PrivateName[]>,
   definitions: Definitions,
-): NotebookRemark[] =>
+): NotebookWarning[] =>
   [...names].flatMap(([cell, own]) =>
-    own.map(({ declaration: { name, line, column }, rival }): NotebookRemark => {
-      const message = `This cell has its own \`${name}\`. Other cells use ${theirs(name, rival)}.`;
-      const hint = `To use yours in other cells too, rename it, for example to \`${unused(name, definitions)}\`.`;
+    own.map(({ declaration: { name, line, column }, rival }): NotebookWarning => {
+      const message = `This cell has its own \`${name}\`. Other cells use ${describeDefinition(name, rival)}.`;
+      const hint = `To use yours in other cells too, rename it, for example to \`${suggestUnusedName(name, definitions)}\`.`;
       return { cell, name, line, column, message, hint };
     }),
   );
 
 /** The uses of names that were local in the lesson's code of a cell, and now refer to another cell. */
-export function remarksOnLostNames(
+export function warnAboutLostNames(
   { id, source, original = source }: CellText,
   definitions: Definitions,
-): NotebookRemark[] {
+): NotebookWarning[] {
   if (source === original) return [];
   const now = parseCell(source);
   const before = parseCell(original);
@@ -42,9 +42,9 @@ export function remarksOnLostNames(
   );
   return firstUses.flatMap((use) => {
     const { name, line, column } = use;
-    const definition = definitionFor(use, definitions);
+    const definition = resolveReference(use, definitions);
     if (definition === null || shared.includes(name) || !declares(original, name)) return [];
-    const message = `This cell does not define \`${name}\` here, so it uses ${theirs(name, definition.cell)}.`;
+    const message = `This cell does not define \`${name}\` here, so it uses ${describeDefinition(name, definition.cell)}.`;
     return [
       {
         cell: id,
@@ -60,11 +60,11 @@ export function remarksOnLostNames(
 }
 
 function declares(source: string, name: string): boolean {
-  const tree = treeOf(source);
-  return tree !== null && tree.named(name).some((one) => tree.declarationOf(one) === one);
+  const tree = parseTree(source);
+  return tree !== null && tree.named(name).some((one) => tree.findDeclaration(one) === one);
 }
 
-function theirs(name: string, rival: string | null): string {
+function describeDefinition(name: string, rival: string | null): string {
   if (rival === null) return "the built-in one";
-  return inputNameOf(rival) === null ? `the one in cell "${rival}"` : `the input \`${name}\``;
+  return parseInputId(rival) === null ? `the one in cell "${rival}"` : `the input \`${name}\``;
 }

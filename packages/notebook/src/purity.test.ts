@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { parseCell } from "./parse-cell.ts";
 
-function isStill(source: string): boolean {
+function isPure(source: string): boolean {
   const parsed = parseCell(source);
   if (!parsed.ok) throw new Error(parsed.problem.message);
-  return parsed.cell.isStill;
+  return parsed.cell.isPure;
 }
 
-describe("[STILL-1] a cell without lasting side effects is still", () => {
+describe("[PURE-1] a cell without lasting side effects is pure", () => {
   test.each([
     "const a = 1; const f = (n: number) => a + n;",
     "let sum = 0; for (let i = 0; i < 3; i++) sum += i;",
@@ -20,10 +20,10 @@ describe("[STILL-1] a cell without lasting side effects is still", () => {
     "class Box { constructor(readonly size = 1) {} twice() { return 2 * this.size; } }",
     "const m = new Map([[1, 2]]); m.get(1);",
     "type Setter = { set(x: number): void }; enum Role { A, B }",
-  ])("%s", (source) => expect(isStill(source)).toBe(true));
+  ])("%s", (source) => expect(isPure(source)).toBe(true));
 });
 
-describe("[STILL-1] a cell that could have lasting side effects is not", () => {
+describe("[PURE-1] a cell that could have lasting side effects is not", () => {
   test.each([
     "let n = 0; const next = () => ++n;",
     "let n = 0; function set(x: number) { n = x; }",
@@ -44,5 +44,5 @@ describe("[STILL-1] a cell that could have lasting side effects is not", () => {
     "const f = async () => 1;",
     "const table = new Float64Array(4);",
     "const f = (x: any) => Reflect.set(x, 'a', 1);",
-  ])("%s", (source) => expect(isStill(source)).toBe(false));
+  ])("%s", (source) => expect(isPure(source)).toBe(false));
 });

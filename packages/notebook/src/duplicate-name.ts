@@ -1,12 +1,12 @@
 /** The cure for a name that a cell declares twice. It runs only after that syntax error. */
-import { type Token, tokensOf } from "./tokens.ts";
+import { type Token, listTokens } from "./tokens.ts";
 
 /** The tokens that can stand between the keyword `import` and a name that it imports. */
 const beforeImportedName = ["name", "default", "{", ",", "*"];
 
 /** The hint names the line of an import, because a page may hide it. */
-export function cureForDoubledName(source: string, name: string): string {
-  const imports = importedNames(source).filter((token) => source.slice(token.offset, token.end) === name);
+export function adviseOnDuplicateName(source: string, name: string): string {
+  const imports = findImportedNames(source).filter((token) => source.slice(token.offset, token.end) === name);
   const [first, second] = imports;
   if (first === undefined) return "Delete or rename one of the two.";
   if (second === undefined)
@@ -15,8 +15,8 @@ export function cureForDoubledName(source: string, name: string): string {
   return `Lines ${first.line} and ${second.line} both import it. Delete one of the two imports.`;
 }
 
-function importedNames(source: string): Token[] {
-  const tokens = tokensOf(source);
+function findImportedNames(source: string): Token[] {
+  const tokens = listTokens(source);
   const isRenamed = (place: number) => {
     const next = tokens[place + 1];
     return next !== undefined && source.slice(next.offset, next.end) === "as";

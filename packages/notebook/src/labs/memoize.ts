@@ -2,7 +2,7 @@
 const mostTexts = 200;
 
 /** Remembers the recent results of a function, because every stage of a lab reads the same texts. */
-export function remembering<Result>(read: (text: string) => Result): (text: string) => Result {
+export function memoize<Result>(read: (text: string) => Result): (text: string) => Result {
   const results = new Map<string, Result>();
   return (text) => {
     if (!results.has(text)) {

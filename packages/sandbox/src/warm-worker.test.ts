@@ -93,11 +93,11 @@ describe("STAY-1 a worker stays for the next `rerun`", () => {
     expect(workers.map(({ asked }) => asked.length)).toEqual([2, 0]);
   });
 
-  test("STAY-2 also during a run with `keepsResident`, which gets a new worker", async () => {
+  test("STAY-2 also during a run with `keepsWarmWorker`, which gets a new worker", async () => {
     const { workers, post, says } = stage();
     await post(rerun("1"));
     await says(0, done);
-    await post({ ...run("2"), keepsResident: true });
+    await post({ ...run("2"), keepsWarmWorker: true });
     await says(1, done);
     await post({ type: "end" });
     await post(rerun("3"));

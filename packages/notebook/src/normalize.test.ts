@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { essenceOf, isSameProgram } from "./essence.ts";
+import { normalizeSource, isSameProgram } from "./normalize.ts";
 
 test.each([
   ["comments", "f(1); // one", "/* first */ f(/** it */ 1);"],
@@ -31,8 +31,8 @@ test.each([
   expect(isSameProgram(one, other)).toBe(false);
 });
 
-test("only a text without code has no essence", () => {
-  expect(essenceOf("// Later.\n;")).toBe("");
-  expect(essenceOf("# Later.")).not.toBe("");
-  expect(essenceOf("[".repeat(50_000))).not.toBe("");
+test("only a text without code is normalized to nothing", () => {
+  expect(normalizeSource("// Later.\n;")).toBe("");
+  expect(normalizeSource("# Later.")).not.toBe("");
+  expect(normalizeSource("[".repeat(50_000))).not.toBe("");
 });

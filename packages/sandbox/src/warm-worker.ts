@@ -1,20 +1,20 @@
 import type { RunRequest } from "@lightcone/runtime";
 import { afterMessages } from "./after-messages.ts";
-import { type FromFrame, fromWorker, read, type ToResident, type ToWorker } from "./messages.ts";
+import { type FromFrame, fromWorker, read, type ToWarmWorker, type ToWorker } from "./messages.ts";
 import { type Run, startRun } from "./run.ts";
 
 /**
  * A worker that is kept for runs in quick succession, such as while a slider is dragged. Its code is already compiled,
  * and it remembers the results of the last run. The first run starts it.
  */
-export type Resident = {
-  /** Runs a chain in the resident worker. Long work continues in new workers, as in any run. */
+export type WarmWorker = {
+  /** Runs a chain in the warm worker. Long work continues in new workers, as in any run. */
   run(options: Parameters<typeof startRun>[0]): Run;
   /** Ends the worker. */
   leave(): void;
 };
 
-export function openResident(): Resident {
+export function openWarmWorker(): WarmWorker {
   let worker: Worker | null = null;
   let port: MessagePort | null = null;
 
@@ -28,7 +28,7 @@ export function openResident(): Resident {
   /** Sends a chain to the worker, and starts the worker if there is none. */
   const assign = (request: RunRequest, spawn: () => Worker): MessagePort => {
     if (port !== null) {
-      const task: ToResident = { request };
+      const task: ToWarmWorker = { request };
       port.postMessage(task);
       return port;
     }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { remember } from "./remember.ts";
+import { takeSnapshot } from "./snapshot.ts";
 
 const symbol = Symbol("key");
 const sample = () =>
@@ -24,7 +24,7 @@ const changes = {
 
 test.each(Object.entries(changes))("restoring undoes %s, again and again", (_, change) => {
   const object = sample();
-  const restore = remember([object]);
+  const restore = takeSnapshot([object]);
   for (let round = 0; round < 2; round += 1) {
     change(object);
     restore();
@@ -37,7 +37,7 @@ test.each(Object.entries(changes))("restoring undoes %s, again and again", (_, c
 
 test.each(["value", "writable", "get", "set"])("restoring calls no getter `%s` of every object", (field) => {
   const object = sample();
-  const restore = remember([object, Object.prototype]);
+  const restore = takeSnapshot([object, Object.prototype]);
   let calls = 0;
   object.first = 2;
   Object.defineProperty(Object.prototype, field, { __proto__: null, get: () => ++calls, configurable: true });
@@ -56,7 +56,7 @@ test.each<[string, (object: object) => unknown, boolean]>([
   ["a ban on new properties", Object.preventExtensions, false],
 ])("restoring says whether it has undone %s", (_, change, isComplete) => {
   const object = sample();
-  const restore = remember([object, {}]);
+  const restore = takeSnapshot([object, {}]);
   change(object);
   expect(restore()).toBe(isComplete);
 });

@@ -5,23 +5,23 @@
 import { readTokens } from "./tokens.ts";
 
 /** The source with spaces in place of its comments. */
-export const withoutComments = (source: string): string => blanked(source, []);
+export const maskComments = (source: string): string => maskTokens(source, []);
 
 /** The source with spaces in place of its comments, its regular expressions, and the text of its strings and templates. */
-export const codeOnly = (source: string): string =>
-  blanked(source, ["string", "template", "invalidTemplate", "regexp"]);
+export const maskCommentsAndLiterals = (source: string): string =>
+  maskTokens(source, ["string", "template", "invalidTemplate", "regexp"]);
 
-const spaces = (text: string) => text.replace(/\S/g, " ");
+const toSpaces = (text: string) => text.replace(/\S/g, " ");
 
-function blanked(source: string, kinds: readonly string[]): string {
+function maskTokens(source: string, kinds: readonly string[]): string {
   const { tokens, unread } = readTokens(source);
   let result = "";
   for (const { text: kind, offset, end } of tokens) {
     const text = source.slice(offset, end);
-    result += spaces(source.slice(result.length, offset));
+    result += toSpaces(source.slice(result.length, offset));
     if (!kinds.includes(kind)) result += text;
-    else if (kind === "string") result += text[0] + spaces(text.slice(1, -1)) + text[0];
-    else result += spaces(text);
+    else if (kind === "string") result += text[0] + toSpaces(text.slice(1, -1)) + text[0];
+    else result += toSpaces(text);
   }
-  return result + (unread || spaces(source.slice(result.length)));
+  return result + (unread || toSpaces(source.slice(result.length)));
 }

@@ -30,13 +30,13 @@ type Internals = new (
 };
 
 /** The error of the reading that gets furthest, which is the one that the author meant. Null if there is no error. */
-export function trueError(parser: typeof Parser, source: string, options: Options): unknown {
+export function findFurthestError(parser: typeof Parser, source: string, options: Options): unknown {
   let furthest: ParseError | null = null;
   const note = (error: ParseError | null) => {
     if (error !== null && error.raisedAt >= (furthest?.raisedAt ?? 0)) furthest = error;
   };
   let mayBeParameters = true;
-  function inList(isOfParameters: boolean, read: () => unknown) {
+  function readList(isOfParameters: boolean, read: () => unknown) {
     const outer = mayBeParameters;
     mayBeParameters = isOfParameters;
     try {
@@ -55,11 +55,11 @@ export function trueError(parser: typeof Parser, source: string, options: Option
 
     override parseExprList(...given: unknown[]): unknown {
       const isAfterAsync = this.input.slice(0, this.lastTokStart).trimEnd().endsWith("async");
-      return inList(isAfterAsync, () => super.parseExprList(...given));
+      return readList(isAfterAsync, () => super.parseExprList(...given));
     }
 
     override parseParenAndDistinguishExpression(...given: unknown[]): unknown {
-      return inList(true, () => super.parseParenAndDistinguishExpression(...given));
+      return readList(true, () => super.parseParenAndDistinguishExpression(...given));
     }
 
     override parseParenItem(...given: unknown[]): unknown {

@@ -1,14 +1,14 @@
 import {
   defineProperty,
   deleteProperty,
-  descriptorOf,
+  getOwnPropertyDescriptor,
   is,
   isExtensible,
   ownKeys,
-  ownProperty,
-  prototypeOf,
+  getOwnDescriptor,
+  getPrototypeOf,
   setPrototypeOf,
-} from "../pristine.ts";
+} from "../primordials.ts";
 
 type Memory = {
   readonly object: object;
@@ -27,8 +27,8 @@ type Property = Readonly<Record<keyof PropertyDescriptor, unknown>> & { readonly
  * properties that were added, changed or removed. Objects that a cell froze stay frozen, and the function then returns
  * false, as it does for any other change that cannot be undone. It uses no method that a cell can have replaced.
  */
-export function remember(objects: readonly object[]): () => boolean {
-  const read = reader();
+export function takeSnapshot(objects: readonly object[]): () => boolean {
+  const read = createReader();
   const memories = objects.map((object): Memory => {
     const keys = ownKeys(object);
     const properties = keys.map((key): Property => {
@@ -36,11 +36,18 @@ export function remember(objects: readonly object[]): () => boolean {
       const { value, writable, get, set, enumerable, configurable } = descriptor;
       return { isData: "value" in descriptor, value, writable, get, set, enumerable, configurable };
     });
-    return { object, prototype: prototypeOf(object), wasExtensible: isExtensible(object), keys, properties };
+    return {
+      object,
+      prototype: getPrototypeOf(object),
+      wasExtensible: isExtensible(object),
+      keys,
+      properties,
+    };
   });
   return () => {
     let isComplete = true;
-    for (let at = 0; at < memories.length; at += 1) if (!restore(memories[at]!, reader())) isComplete = false;
+    for (let at = 0; at < memories.length; at += 1)
+      if (!restore(memories[at]!, createReader())) isComplete = false;
     return isComplete;
   };
 }
@@ -51,15 +58,15 @@ type Read = (object: object, key: PropertyKey) => PropertyDescriptor | null | un
  * A descriptor inherits the fields that it lacks from `Object.prototype`, to which a cell may have added them. Removing
  * its prototype prevents that, but takes most of the time, so it is done only then.
  */
-function reader(): Read {
+function createReader(): Read {
   const plain = {};
   return "value" in plain || "writable" in plain || "get" in plain || "set" in plain
-    ? ownProperty
-    : descriptorOf;
+    ? getOwnDescriptor
+    : getOwnPropertyDescriptor;
 }
 
 function restore({ object, prototype, wasExtensible, keys, properties }: Memory, read: Read): boolean {
-  if (prototypeOf(object) !== prototype) setPrototypeOf(object, prototype);
+  if (getPrototypeOf(object) !== prototype) setPrototypeOf(object, prototype);
   let isComplete = removeNewKeys(object, keys) && isExtensible(object) === wasExtensible;
   for (let at = 0; at < keys.length; at += 1) {
     const now = read(object, keys[at]!);
@@ -72,7 +79,7 @@ function restore({ object, prototype, wasExtensible, keys, properties }: Memory,
       now.writable === then.writable &&
       now.enumerable === then.enumerable &&
       now.configurable === then.configurable;
-    if (!isSame && !defineProperty(object, keys[at]!, descriptorFor(then))) isComplete = false;
+    if (!isSame && !defineProperty(object, keys[at]!, toDescriptor(then))) isComplete = false;
   }
   return isComplete;
 }
@@ -91,7 +98,7 @@ function removeNewKeys(object: object, keys: readonly PropertyKey[]): boolean {
   return isComplete;
 }
 
-const descriptorFor = ({ isData, value, writable, get, set, enumerable, configurable }: Property) =>
+const toDescriptor = ({ isData, value, writable, get, set, enumerable, configurable }: Property) =>
   ({
     __proto__: null,
     ...(isData ? { value, writable } : { get, set }),

@@ -8,23 +8,23 @@ import { readTokens } from "./tokens.ts";
  * The parser decides which tokens are layout: a formatter adds semicolons and parentheses, but those in `if (a); b()` and
  * `(a + b) * c` change the program. Code that does not parse is compared token by token.
  */
-export function essenceOf(source: string): string {
+export function normalizeSource(source: string): string {
   try {
-    const statements = JSON.stringify(parseProgram(source)["body"], withoutLayout);
+    const statements = JSON.stringify(parseProgram(source)["body"], omitLayout);
     return statements === "[]" ? "" : statements;
   } catch {
-    return JSON.stringify(tokenTexts(source.replace(/\r\n?/g, "\n")));
+    return JSON.stringify(readTokenTexts(source.replace(/\r\n?/g, "\n")));
   }
 }
 
 /** Whether two sources differ at most in comments and layout. */
 export const isSameProgram = (one: string, other: string): boolean =>
-  one === other || essenceOf(one) === essenceOf(other);
+  one === other || normalizeSource(one) === normalizeSource(other);
 
 /** The parser notes parentheses and trailing commas in `extra`. */
 const layoutFields = new Set(["start", "end", "loc", "raw", "extra"]);
 
-function withoutLayout(field: string, value: unknown): unknown {
+function omitLayout(field: string, value: unknown): unknown {
   if (layoutFields.has(field)) return undefined;
   if (typeof value === "bigint") return String(value);
   if (!Array.isArray(value)) return value;
@@ -32,7 +32,7 @@ function withoutLayout(field: string, value: unknown): unknown {
 }
 
 /** The text after the last readable token counts as one more. */
-function tokenTexts(source: string): string[] {
+function readTokenTexts(source: string): string[] {
   const { tokens, unread } = readTokens(source);
   const texts = tokens
     .filter(({ text }) => text !== ";")

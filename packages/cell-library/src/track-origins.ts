@@ -4,7 +4,7 @@ import { type Origin, refuseExtraOptions, withOrigin } from "@lightcone/simulati
 type Simulation = { readonly simulate: typeof plainSimulate; readonly sweep: typeof sweep };
 
 /** The same functions, but histories and summaries remember their runs, so that the page can open them. */
-export const withOrigins = ({ simulate, sweep }: Simulation): Simulation => ({
+export const trackOrigins = ({ simulate, sweep }: Simulation): Simulation => ({
   simulate(protocol, options, extra) {
     refuseExtraOptions("simulate", extra, "put all options into one object");
     const run = simulate(protocol, options);

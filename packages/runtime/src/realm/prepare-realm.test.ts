@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatResult, reportOf, runCells } from "../../test/toy-library.ts";
 import { absentGlobals } from "./absent.ts";
-import { prelude } from "./prelude.ts";
-import { randomFrom } from "./random.ts";
+import { prepareRealm } from "./prepare-realm.ts";
+import { createRandom } from "./random.ts";
 import type { Realm } from "./realm.ts";
 
 const freshRealm = (): Realm => runInContext("globalThis", createContext({})) as Realm;
@@ -65,7 +65,7 @@ describe("Math.random", () => {
   test("draws are uniform, even across neighboring seeds", () => {
     const buckets = new Array<number>(10).fill(0);
     for (let seed = 0; seed < 1000; seed += 1) {
-      const random = randomFrom(seed, "cell");
+      const random = createRandom(seed, "cell");
       for (let draw = 0; draw < 10; draw += 1) buckets[Math.floor(random() * 10)]! += 1;
     }
     for (const count of buckets) expect(Math.abs(count - 1000)).toBeLessThan(150); // five standard deviations
@@ -74,7 +74,7 @@ describe("Math.random", () => {
   test("draws are from 0 to below 1 in steps of 2^-53", () => {
     fc.assert(
       fc.property(fc.double(), fc.string(), (seed, name) => {
-        const draw = randomFrom(seed, name)();
+        const draw = createRandom(seed, name)();
         expect(draw).toBeGreaterThanOrEqual(0);
         expect(draw).toBeLessThan(1);
         expect(Number.isInteger(draw * 2 ** 53)).toBe(true);
@@ -122,7 +122,7 @@ describe("a realm is restored", () => {
   test("after nested preparations, one at a time, as in a worker that prepares its realm permanently", () => {
     const realm = freshRealm();
     const { Date: date } = realm;
-    const outer = prelude(realm, 1);
+    const outer = prepareRealm(realm, 1);
     expect(formatResult(runCells(["Math.random()"], { realm, seed: 2 }))).toBe(
       formatResult(runCells(["Math.random()"], { seed: 2 })),
     );
@@ -152,7 +152,7 @@ describe("a realm is restored", () => {
 test("Math.random counts its calls for the explorer, also in a hardened realm", () => {
   const realm = freshRealm();
   const { Math: math } = realm;
-  prelude(realm, 1).harden([]);
+  prepareRealm(realm, 1).harden([]);
   math.random();
   math.random();
   expect(math.random[Symbol.for("lightcone.draws")]()).toBe(2);

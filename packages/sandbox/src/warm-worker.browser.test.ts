@@ -36,7 +36,7 @@ const runs = (
 const follow = async (values: readonly number[], ...sources: string[]) =>
   (await runs("rerun", values, ...sources)).map(formatResult);
 
-describe("STAY-1 runs in a resident worker", () => {
+describe("STAY-1 runs in a warm worker", () => {
   test("have the same results as in new workers", { tags: "deep" }, async () => {
     const lessons = [
       [
@@ -64,12 +64,12 @@ describe("STAY-1 runs in a resident worker", () => {
     expect(new Set([a, c, d]).size).toBe(3);
   });
 
-  test("STAY-2 keep their worker during a run with `keepsResident`, which has another", async () => {
+  test("STAY-2 keep their worker during a run with `keepsWarmWorker`, which has another", async () => {
     const which = 'import { me } from "toy"; me()';
     const [before] = await follow([1], which);
     const between = await page.evaluate((source) => {
       const request = { chain: [{ id: "cell-1", source }], seed: 1, budget: 100 };
-      return globalThis.sandbox.run(request, { keepsResident: true });
+      return globalThis.sandbox.run(request, { keepsWarmWorker: true });
     }, which);
     expect(between.error).toBeNull();
     expect(formatResult(between)).not.toBe(before);
