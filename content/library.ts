@@ -1,2 +1,2 @@
 /** This course uses the standard library of the cells. */
-export { library, createLibrary, names } from "@lightcone/cell-library";
+export { library, createLibrary, names } from "@lightcone/cells/library";

@@ -46,5 +46,5 @@ jobs:
       - run: npx nx run @lightcone/release:prove
       # The new commit continues the branch, so that installed versions stay available.
       - run: git fetch --depth=1 origin release:release || echo "This is the first release."
-      - run: node packages/release/src/write-branch.mjs
+      - run: node packages/tools/release/src/write-branch.mjs
       - run: git push origin release

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 
-const command = join(import.meta.dirname, "../../packages/cli/bin/lightcone.mjs");
+const command = join(import.meta.dirname, "../../apps/cli/bin/lightcone.mjs");
 const read = (path) => readFileSync(join(import.meta.dirname, "..", path), "utf8");
 const { parts, labs, assignments, syllabus } = JSON.parse(read("course.json"));
 const lessons = parts.flatMap((part) => part.lessons);

@@ -2,7 +2,7 @@
 /** A class that has answered three drills of our course. In each drill, a student gets one variant wrong and three right. */
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { deriveAssignedSeed } from "@lightcone/notebook/exercises";
+import { deriveAssignedSeed } from "@lightcone/cells/exercises";
 import { save } from "./generated-course.mjs";
 
 const files = [

@@ -7,7 +7,7 @@ import { build } from "esbuild";
 import { builtNameOf, entryPoints, inside } from "./entry-points.mjs";
 import { root } from "./sources.mjs";
 
-const { resolve } = createRequire(join(root, "packages/lessons/package.json"));
+const { resolve } = createRequire(join(root, "packages/mdx/package.json"));
 
 /**
  * Compiles the command and all entry points into `dist/lib`, for a clone or for the package. They share their chunks, so each class
@@ -57,7 +57,7 @@ export async function bundle(dist, hash, options) {
 /** Writes one file without imports, which the language server of MDX can `require` in every version of Node. @param {string} dist */
 async function addMdxSyntax(dist) {
   const { metafile } = await build({
-    entryPoints: ["packages/lessons/src/editor/mdx-syntax.ts"],
+    entryPoints: ["packages/mdx/src/editor/mdx-syntax.ts"],
     absWorkingDir: root,
     outfile: join(dist, "lib/mdx-syntax.cjs"),
     bundle: true,

@@ -4,7 +4,7 @@
  * workspace package exports beyond this list is internal. After a change, run `npm run generate`.
  */
 import { posix } from "node:path";
-import { manifestOf } from "./sources.mjs";
+import { locateLayer, manifestOf } from "./sources.mjs";
 
 /** The entry points that the manual describes. The name `.` stands for `lightcone` itself. */
 const published = [
@@ -32,8 +32,9 @@ const published = [
  * @type {Readonly<Record<string, string>>}
  */
 const ownSources = {
-  ".": "packages/cli/src/root.ts",
-  node: "packages/cli/src/node/index.ts",
+  ".": "apps/cli/src/root.ts",
+  matrix: "packages/protocols/matrix/index.ts",
+  node: "apps/cli/src/node/index.ts",
 };
 
 /** @typedef {object} Module
@@ -54,7 +55,7 @@ function modulesNamed(name) {
   if (found.length === 0)
     throw new Error(
       `The entry point ${specifierOf(name)} has no source. Export @lightcone/${name} from its package, ` +
-        "or add it to `ownSources` in packages/cli/build/entry-points.mjs.",
+        "or add it to `ownSources` in apps/cli/build/entry-points.mjs.",
     );
   return found;
 }
@@ -63,7 +64,7 @@ function modulesNamed(name) {
 export const modulesOf = (layer) =>
   Object.entries(manifestOf(layer).exports)
     .filter(([, file]) => /\.(ts|mjs)$/.test(file))
-    .map(([path, file]) => ({ name: posix.join(layer, path), source: posix.join("packages", layer, file) }));
+    .map(([path, file]) => ({ name: posix.join(layer, path), source: posix.join(locateLayer(layer), file) }));
 
 /** Whether the pattern `protocols/*` covers a module. @param {Module} module */
 export const isProtocol = ({ name, source }) =>
@@ -83,13 +84,13 @@ export const builtNameOf = (name) => (name === "." ? "index" : name);
  * finds the others beside it.
  */
 export const inside = {
-  lightcone: "packages/cli/src/lightcone.ts",
-  main: "packages/cli/src/main.ts", // tests call the command without a process
-  recorder: "packages/cli/src/dev/recorder.ts",
+  lightcone: "apps/cli/src/lightcone.ts",
+  main: "apps/cli/src/main.ts", // tests call the command without a process
+  recorder: "apps/cli/src/dev/recorder.ts",
   thread: "packages/authoring/src/execute/thread.ts",
   "stage-thread": "packages/authoring/src/labs/stage-thread.ts",
-  "history-thread": "packages/cli/src/histories/history-thread.ts",
-  "explorer-thread": "packages/cli/src/node/explorer-thread.ts",
+  "history-thread": "apps/cli/src/histories/history-thread.ts",
+  "explorer-thread": "apps/cli/src/node/explorer-thread.ts",
   parts: "packages/authoring/src/execute/parts.ts",
   "answer-process": "packages/authoring/src/contained/answer-process.ts",
   "answer-realm": "packages/authoring/src/contained/answer-realm.ts",
@@ -97,11 +98,8 @@ export const inside = {
   compute: "packages/authoring/src/reproduce/compute.ts",
   "compute-entry": "packages/authoring/src/matrix/compute-entry.ts",
   server: "packages/site-builder/src/render/server.mjs",
-  library: "packages/cell-library/src/library.ts",
+  library: "packages/cells/src/library/library.ts",
 };
-
-/** The path of a source or declaration in the package, from its path in the workspace. @param {string} path */
-export const inPackage = (path) => path.replace(/^packages\//, "");
 
 /** The path of a module's declarations, from that of its source. @param {string} source */
 export const declarationsOf = (source) =>

@@ -5,12 +5,15 @@ import { join } from "node:path";
 
 export const root = join(import.meta.dirname, "../../..");
 
+/** The folder of the command, or of a package that it depends on. @param {string} layer */
+export const locateLayer = (layer) => (layer === "cli" ? "apps/cli" : `packages/${layer}`);
+
 /**
  * @param {string} layer
  * @returns {{ name: string, version: string, exports: Record<string, string>, dependencies?: Record<string, string> }}
  */
 export const manifestOf = (layer) =>
-  JSON.parse(readFileSync(join(root, "packages", layer, "package.json"), "utf8"));
+  JSON.parse(readFileSync(join(root, locateLayer(layer), "package.json"), "utf8"));
 
 /** The package of the command, and all workspace packages that it depends on. */
 export function commandLayers() {
@@ -26,12 +29,12 @@ export function sourceFiles() {
   const manifests = ["package.json", "package-lock.json", "node_modules/.package-lock.json"];
   return [
     ...manifests.filter((file) => existsSync(join(root, file))),
-    ...commandLayers().flatMap((layer) => sourcesIn(`packages/${layer}`)),
+    ...commandLayers().flatMap((layer) => sourcesIn(locateLayer(layer))),
   ];
 }
 
 const ignored =
-  /^packages\/[^/]+\/(node_modules|dist|test|test-results|bench|template)$|\/fixtures$|\/\.|\.test(-d)?\.|\.md$/;
+  /^(apps|packages)\/[^/]+\/(node_modules|dist|test|test-results|bench|template)$|\/fixtures$|\/\.|\.test(-d)?\.|\.md$/;
 
 /** @param {string} folder @returns {string[]} */
 const sourcesIn = (folder) =>

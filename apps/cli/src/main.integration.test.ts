@@ -11,7 +11,7 @@ import { checkLesson } from "../test/lessons.ts";
 import { createTypeCheck } from "@lightcone/authoring/check";
 import { formatProblem } from "@lightcone/authoring/course";
 
-const fixtures = join(import.meta.dirname, "../../authoring/test/fixtures");
+const fixtures = join(import.meta.dirname, "../../../packages/authoring/test/fixtures");
 
 describe("the command", () => {
   const sound = join(fixtures, "broken-lessons");

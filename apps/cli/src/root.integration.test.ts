@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtFile } from "@lightcone/authoring/built";
-import { generateRootSource, rootValues } from "@lightcone/notebook/root-module";
+import { generateRootSource, rootValues } from "@lightcone/cells/root-module";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 import { moduleOptions } from "./user-modules.ts";

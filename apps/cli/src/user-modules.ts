@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import type { BuildFailure, BuildOptions, Message, Plugin } from "esbuild";
 import { builtModule } from "@lightcone/authoring/built";
-import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
+import { adviseRenaming, isFormerName } from "@lightcone/cells/former-names";
 import { messageOf } from "./sweep/sweep-error.ts";
 
 /** Packages in CommonJS need `require` for the modules of Node. */

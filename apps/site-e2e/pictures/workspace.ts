@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 export const root = join(import.meta.dirname, "../../..");
 
 export const lightcone = (cwd: string, ...args: readonly string[]) =>
-  promisify(execFile)(process.execPath, [join(root, "packages/cli/bin/lightcone.mjs"), ...args], { cwd });
+  promisify(execFile)(process.execPath, [join(root, "apps/cli/bin/lightcone.mjs"), ...args], { cwd });
 
 export async function inTemporaryFolder<Result>(use: (folder: string) => Promise<Result>): Promise<Result> {
   const folder = await mkdtemp(join(tmpdir(), "lightcone-pictures-"));

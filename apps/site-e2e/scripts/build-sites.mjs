@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 
 const project = join(import.meta.dirname, "..");
-const lightcone = join(project, "../../packages/cli/bin/lightcone.mjs");
+const lightcone = join(project, "../cli/bin/lightcone.mjs");
 
 /** A site has only the pages of `/docs/` that its tests open. */
 const sites = [

@@ -11,9 +11,7 @@ const read = (path: string) => readFileSync(join(cwd, "content", path), "utf8");
 
 const lightcone = (...args: readonly string[]) =>
   new Promise<string>((resolve) => {
-    execFile("node", ["../../../packages/cli/bin/lightcone.mjs", ...args], { cwd }, (_, printed) =>
-      resolve(printed),
-    );
+    execFile("node", ["../../cli/bin/lightcone.mjs", ...args], { cwd }, (_, printed) => resolve(printed));
   });
 
 test.use({ isLight: true });

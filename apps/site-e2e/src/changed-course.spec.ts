@@ -10,7 +10,7 @@ import { expect, test } from "./course.ts";
 import { withPlainHost } from "./plain-host.ts";
 import { savedEdits, savedMarks, saveMark } from "./saved-work.ts";
 
-const command = join(import.meta.dirname, "../../../packages/cli/bin/lightcone.mjs");
+const command = join(import.meta.dirname, "../../cli/bin/lightcone.mjs");
 const lab = join(import.meta.dirname, "../course/content/labs/set");
 
 const writeLesson = (title: string, body: string) =>

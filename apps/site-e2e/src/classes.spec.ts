@@ -10,7 +10,7 @@ import { findCanaries } from "./canaries.ts";
 import { Course, expect, saveData, test } from "./course.ts";
 import { button, downloaded } from "./notebook/notebook.ts";
 
-const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
+const command = fileURLToPath(new URL("../../cli/bin/lightcone.mjs", import.meta.url));
 const judging = (check: string) =>
   `import { judge } from "lightcone/checkers/judge";\njudge({ ${check} });\n`;
 

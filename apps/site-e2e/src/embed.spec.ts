@@ -1,5 +1,5 @@
 /** Cells, exercises and notebooks in a page of another site. */
-import { decodeLink } from "@lightcone/lessons/notebook-link";
+import { decodeLink } from "@lightcone/mdx/notebook-link";
 import type { Page } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { Cell, expect, saveData } from "./course.ts";

@@ -6,7 +6,7 @@ import { expect, test, type Course } from "./course.ts";
 import { release } from "./release.ts";
 
 const folder = fileURLToPath(new URL("../course", import.meta.url));
-const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
+const command = fileURLToPath(new URL("../../cli/bin/lightcone.mjs", import.meta.url));
 
 /** Runs the `course` command in the folder of the test course. Returns its exit status and output. */
 const courseCommand = (...args: readonly string[]) =>

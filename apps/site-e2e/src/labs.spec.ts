@@ -20,9 +20,7 @@ const volatile = leavesMarks + solution.replace("[saved]", "[{ values: [] }]");
 
 const lightcone = (...args: readonly string[]) =>
   new Promise<string>((resolve) => {
-    execFile("node", ["../../../packages/cli/bin/lightcone.mjs", ...args], { cwd }, (_, printed) =>
-      resolve(printed),
-    );
+    execFile("node", ["../../cli/bin/lightcone.mjs", ...args], { cwd }, (_, printed) => resolve(printed));
   });
 
 const editorOf = (page: Page) => page.locator(".lc-editor textarea");

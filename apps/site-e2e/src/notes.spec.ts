@@ -10,7 +10,7 @@ import { Course, expect, test as base } from "./course.ts";
 import { clearHttpCache, onlyRead, storedAddresses } from "./offline/reader.ts";
 import { serveToAuthor } from "./serve-to-author.ts";
 
-const command = join(import.meta.dirname, "../../../packages/cli/bin/lightcone.mjs");
+const command = join(import.meta.dirname, "../../cli/bin/lightcone.mjs");
 const lightcone = (cwd: string, ...args: string[]) =>
   promisify(execFile)(process.execPath, [command, ...args], { cwd });
 

@@ -9,7 +9,7 @@ import { Course, expect, test as base } from "./course.ts";
 import { withPlainHost } from "./plain-host.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const command = join(root, "packages/cli/bin/lightcone.mjs");
+const command = join(root, "apps/cli/bin/lightcone.mjs");
 
 const files = {
   "course.json": JSON.stringify({

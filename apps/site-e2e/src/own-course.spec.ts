@@ -11,7 +11,7 @@ import { englishOn, pseudoMessages } from "./pseudo-language.ts";
 import { Course, expect, test as base } from "./course.ts";
 import { failDrawing } from "./fail-drawing.ts";
 
-const command = join(import.meta.dirname, "../../../packages/cli/bin/lightcone.mjs");
+const command = join(import.meta.dirname, "../../cli/bin/lightcone.mjs");
 const lightcone = (cwd: string, ...args: string[]) =>
   promisify(execFile)(process.execPath, [command, ...args], { cwd });
 

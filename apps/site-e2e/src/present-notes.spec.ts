@@ -9,7 +9,7 @@ import { expect, test as base } from "./course.ts";
 import { eachSlide, projector } from "./slides.ts";
 import { serveToAuthor } from "./serve-to-author.ts";
 
-const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
+const command = fileURLToPath(new URL("../../cli/bin/lightcone.mjs", import.meta.url));
 
 const rules = Array.from({ length: 30 }, (_, n) => `Rule ${n}`);
 const lines = Array.from({ length: 50 }, (_, n) => `send(${n})`);

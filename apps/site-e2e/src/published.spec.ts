@@ -18,7 +18,7 @@ async function buildByManual(folder: string): Promise<void> {
   const recipe = /^\$ npx --no lightcone (build .*--out public\/course.*)$/m.exec(manual)?.[1];
   expect(recipe, "the manual's command for a sub-path").toBeDefined();
   const args = recipe!.split(" ").map((word) => (word === "public/course" ? join(folder, word) : word));
-  const command = join(root, "packages/cli/bin/lightcone.mjs");
+  const command = join(root, "apps/cli/bin/lightcone.mjs");
   const { stdout } = await promisify(execFile)(process.execPath, [command, ...args], { cwd: root });
   expect(stdout, "every lesson is recorded, so the build runs no cell").toMatch(/^✓ The site is in /);
 }

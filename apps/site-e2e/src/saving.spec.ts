@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Course, expect, saveData, test as base } from "./course.ts";
 
-const lightcone = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
+const lightcone = fileURLToPath(new URL("../../cli/bin/lightcone.mjs", import.meta.url));
 const lesson = "lessons/opponent/lesson.mdx";
 
 type Dev = {

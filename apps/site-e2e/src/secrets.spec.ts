@@ -9,7 +9,7 @@ import { findCanaries } from "./canaries.ts";
 import { Course, expect, saveData, test } from "./course.ts";
 import { files, labAnswer } from "./secrets-course.ts";
 
-const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
+const command = fileURLToPath(new URL("../../cli/bin/lightcone.mjs", import.meta.url));
 const publicCanaries = ["feedback", "hint", "module", "scene", "start", "test", "text"].map(
   (place) => `canarypublic${place}`,
 );

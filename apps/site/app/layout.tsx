@@ -1,6 +1,6 @@
-import { forBrowser } from "@lightcone/lessons/catalog";
-import { toLabSlug } from "@lightcone/lessons";
-import { listRenamedExercises, replacedGamesIn } from "@lightcone/lessons/successors";
+import { forBrowser } from "@lightcone/mdx/catalog";
+import { toLabSlug } from "@lightcone/mdx";
+import { listRenamedExercises, replacedGamesIn } from "@lightcone/mdx/successors";
 import { withAreas, offlineMessages } from "@lightcone/base";
 import { TranslationProvider } from "@lightcone/components/language";
 import { earlyClicksScript } from "@lightcone/components/early-clicks";

@@ -1,4 +1,4 @@
-import type { Asset, WholeCourse } from "@lightcone/lessons/load";
+import type { Asset, WholeCourse } from "@lightcone/mdx/load";
 import { address } from "./address.ts";
 
 export const assetPath = ({ name }: Asset) => `/assets/${name}` as const;

@@ -1,5 +1,5 @@
 /** The credit that CC BY asks for when a course reuses a lesson or a lab of Lightcone. */
-import type { Reuse } from "@lightcone/lessons";
+import type { Reuse } from "@lightcone/mdx";
 import { address } from "./address.ts";
 import type { ReadCourse } from "./content.ts";
 import { credit, creditText } from "./credit.ts";

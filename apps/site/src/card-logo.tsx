@@ -1,4 +1,4 @@
-import type { Theme } from "@lightcone/lessons/load";
+import type { Theme } from "@lightcone/mdx/load";
 import { ImageResponse } from "next/og";
 import { mediaType } from "./media-type.ts";
 import { memory } from "./memory.ts";

@@ -1,6 +1,6 @@
 import { plural } from "@lightcone/base";
 import { claimAnchor, ClaimChecks, howChecked } from "@lightcone/components";
-import type { RecordedClaim } from "@lightcone/lessons";
+import type { RecordedClaim } from "@lightcone/mdx";
 import { address } from "./address.ts";
 import type { ReadCourse } from "./content.ts";
 

@@ -1,8 +1,8 @@
 /** The course for the pages of the site, and the outputs that were recorded for its lessons. */
 import { join, posix } from "node:path";
 import type { CellResult } from "@lightcone/components";
-import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/lessons";
-import { successorsIn, usesHiddenSolution } from "@lightcone/lessons";
+import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/mdx";
+import { successorsIn, usesHiddenSolution } from "@lightcone/mdx";
 import {
   loadWhole,
   openCourse,
@@ -10,7 +10,7 @@ import {
   recordingsFolder,
   type References,
   type WholeCourse,
-} from "@lightcone/lessons/load";
+} from "@lightcone/mdx/load";
 import { cache } from "react";
 import { memory } from "./memory.ts";
 import { partAnchor } from "./part-anchor.ts";

@@ -1,5 +1,5 @@
-import { findLesson, languageOf } from "@lightcone/lessons";
-import type { WholeCourse } from "@lightcone/lessons/load";
+import { findLesson, languageOf } from "@lightcone/mdx";
+import type { WholeCourse } from "@lightcone/mdx/load";
 
 /** Gives each lesson, lab and term its language. Those that come with Lightcone stay English. */
 export function withLanguages(whole: WholeCourse): WholeCourse {

@@ -1,4 +1,4 @@
-import type { Reuse } from "@lightcone/lessons";
+import type { Reuse } from "@lightcone/mdx";
 
 export const credit = {
   copyright: "© The Lightcone authors",

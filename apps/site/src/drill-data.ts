@@ -1,7 +1,7 @@
 /** The data of drills. A lesson has its own in its page, and other pages fetch a file for each. */
 import { type CellResult, type DrillData, readDrillResult } from "@lightcone/components";
-import type { LessonDrill, LessonIR } from "@lightcone/lessons";
-import { type Asset, assetOf } from "@lightcone/lessons/load";
+import type { LessonDrill, LessonIR } from "@lightcone/mdx";
+import { type Asset, assetOf } from "@lightcone/mdx/load";
 import { assetAddress } from "./assets.ts";
 import { type ReadCourse, recording } from "./content.ts";
 

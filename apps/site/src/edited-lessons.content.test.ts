@@ -1,11 +1,11 @@
 /** Edits every open cell of the course with all figures in view. */
-import { library } from "@lightcone/cell-library";
+import { library } from "@lightcone/cells/library";
 import { openLesson } from "@lightcone/components/test/open-lesson";
-import { piecesOf } from "@lightcone/lessons";
-import { orderOfCells } from "@lightcone/lessons/compile";
-import { createNotebook, parseCell } from "@lightcone/notebook";
-import { sourceModules, rootModule } from "@lightcone/notebook/root-module";
-import { executeChain } from "@lightcone/runtime";
+import { piecesOf } from "@lightcone/mdx";
+import { orderOfCells } from "@lightcone/mdx/compile";
+import { createNotebook, parseCell } from "@lightcone/cells";
+import { sourceModules, rootModule } from "@lightcone/cells/root-module";
+import { executeChain } from "@lightcone/cells/runtime";
 import { expect, test } from "vitest";
 import { realLesson, realSlugs } from "./fixtures/real-course.ts";
 

@@ -1,8 +1,8 @@
 /** The figures that prove a theorem run the reader's attempt to beat it, so their captions must follow from that run. */
-import { library } from "@lightcone/cell-library";
-import { piecesOf } from "@lightcone/lessons";
-import { createNotebook, parseCell } from "@lightcone/notebook";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { piecesOf } from "@lightcone/mdx";
+import { createNotebook, parseCell } from "@lightcone/cells";
+import { executeChain } from "@lightcone/cells/runtime";
 import { expect, test } from "vitest";
 import { realLesson } from "./fixtures/real-course.ts";
 

@@ -8,8 +8,8 @@ import {
   type Mentioned,
   mentionsAsText,
   publishedSolution,
-} from "@lightcone/lessons";
-import { markdownHtml } from "@lightcone/lessons/compile";
+} from "@lightcone/mdx";
+import { markdownHtml } from "@lightcone/mdx/compile";
 import { address } from "./address.ts";
 import { course, recordedVerdicts } from "./content.ts";
 import { memory } from "./memory.ts";

@@ -1,5 +1,5 @@
 /** The two parts of a lesson that ends at its key points. Any other lesson has no extras. */
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 
 export type Divisible = Pick<LessonIR, "readingMinutes" | "cells" | "exercises" | "extras">;
 

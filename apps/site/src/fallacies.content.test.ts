@@ -2,12 +2,12 @@
  * Edits the starters of the lesson on the fallacies, and reads what their scenes say. The typical answers are stored beside
  * the lesson, where `lightcone check` judges them.
  */
-import { library } from "@lightcone/cell-library";
-import { piecesOf } from "@lightcone/lessons";
-import { createNotebook, parseCell } from "@lightcone/notebook";
-import { toTestId } from "@lightcone/notebook/exercises";
-import { opponentModule } from "@lightcone/notebook/module-names";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { piecesOf } from "@lightcone/mdx";
+import { createNotebook, parseCell } from "@lightcone/cells";
+import { toTestId } from "@lightcone/cells/exercises";
+import { opponentModule } from "@lightcone/cells/module-names";
+import { executeChain } from "@lightcone/cells/runtime";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";

@@ -1,5 +1,5 @@
 /** The first course needs only plain functions. Handlers that return lists of effects wait until after the key points. */
-import { maskCommentsAndLiterals } from "@lightcone/notebook";
+import { maskCommentsAndLiterals } from "@lightcone/cells";
 import { expect, test } from "vitest";
 import { realLesson } from "./fixtures/real-course.ts";
 

@@ -1,7 +1,7 @@
 import { messagesOf } from "@lightcone/components/messages";
 import { siteMessages } from "@lightcone/base";
 import { Needs, Objectives, PresentButton, Shortcuts } from "@lightcone/components";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { address } from "./address.ts";
 import type { ReadCourse } from "./content.ts";
 import { inLanguage } from "./language.ts";

@@ -1,6 +1,6 @@
 import { TextLanguage, TranslationProvider } from "@lightcone/components/language";
-import type { LessonIR } from "@lightcone/lessons";
-import { forBrowser } from "@lightcone/lessons/catalog";
+import type { LessonIR } from "@lightcone/mdx";
+import { forBrowser } from "@lightcone/mdx/catalog";
 import type { ReactNode } from "react";
 import { inLanguage } from "./language.ts";
 

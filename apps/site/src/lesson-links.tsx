@@ -1,4 +1,4 @@
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { address } from "./address.ts";
 import { lessonPath } from "./pages.ts";
 import { inLanguage } from "./language.ts";

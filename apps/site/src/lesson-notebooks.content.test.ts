@@ -1,5 +1,5 @@
 // @module-tag deep
-import { isNotebook, lessonOf, notebookOfLesson, textTree } from "@lightcone/lessons/notebook";
+import { isNotebook, lessonOf, notebookOfLesson, textTree } from "@lightcone/mdx/notebook";
 import { beforeAll, expect, test } from "vitest";
 import { realCourse } from "./fixtures/real-course.ts";
 

@@ -1,7 +1,7 @@
 import type { Translated } from "@lightcone/components/messages";
 import { textMessages, type Translation, translator } from "@lightcone/base";
 import * as grammar from "@lightcone/components";
-import { inListOrder, type Heading, type Mention } from "@lightcone/lessons";
+import { inListOrder, type Heading, type Mention } from "@lightcone/mdx";
 import type { ReactNode } from "react";
 import { address } from "./address.ts";
 import type { ReferenceData } from "./content.ts";

@@ -1,10 +1,10 @@
 import * as grammar from "@lightcone/components";
-import { usesHiddenSolution, type FormerLesson, type LessonIR } from "@lightcone/lessons";
-import { listMovedCells, replacedCellsOf } from "@lightcone/lessons/successors";
-import { compileLesson, foldedImports, orderOfCells } from "@lightcone/lessons/compile";
+import { usesHiddenSolution, type FormerLesson, type LessonIR } from "@lightcone/mdx";
+import { listMovedCells, replacedCellsOf } from "@lightcone/mdx/successors";
+import { compileLesson, foldedImports, orderOfCells } from "@lightcone/mdx/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
-import { forBrowser } from "@lightcone/lessons/catalog";
-import type { TextElement } from "@lightcone/lessons/load";
+import { forBrowser } from "@lightcone/mdx/catalog";
+import type { TextElement } from "@lightcone/mdx/load";
 import type { ReactNode } from "react";
 import { assetAddress } from "./assets.ts";
 import { Attribution } from "./attribution.tsx";

@@ -1,5 +1,5 @@
 /** The lessons and labs of a course as its lists show them. */
-import { toLabSlug, type Lab, type LessonIR } from "@lightcone/lessons";
+import { toLabSlug, type Lab, type LessonIR } from "@lightcone/mdx";
 import { address } from "./address.ts";
 import type { ReadCourse } from "./content.ts";
 import type { OutlinePart } from "./contents/outline.ts";

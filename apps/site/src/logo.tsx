@@ -1,4 +1,4 @@
-import type { Theme } from "@lightcone/lessons/load";
+import type { Theme } from "@lightcone/mdx/load";
 import { assetAddress } from "./assets.ts";
 
 /** The logo in the header. It needs no text, because the title of the course follows it. */

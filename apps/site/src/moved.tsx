@@ -1,5 +1,5 @@
 /** Old addresses of lessons that were renamed or split. */
-import { formerLessonsOf, type LessonIR, movedAnchors } from "@lightcone/lessons";
+import { formerLessonsOf, type LessonIR, movedAnchors } from "@lightcone/mdx";
 import { address } from "./address.ts";
 import type { ReadCourse } from "./content.ts";
 import { FollowAnchor, type Move, type Target } from "./moved-page.tsx";

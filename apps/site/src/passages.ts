@@ -1,6 +1,6 @@
-import { workIn } from "@lightcone/lessons/work-in";
-import type { Heading, LessonIR } from "@lightcone/lessons";
-import { passagesOf, type Passage } from "@lightcone/lessons/load";
+import { workIn } from "@lightcone/mdx/work-in";
+import type { Heading, LessonIR } from "@lightcone/mdx";
+import { passagesOf, type Passage } from "@lightcone/mdx/load";
 import type { ReadCourse, ReferenceData } from "./content.ts";
 import { memory } from "./memory.ts";
 

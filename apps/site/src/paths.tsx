@@ -1,7 +1,7 @@
 import { messagesOf, type Translated } from "@lightcone/components/messages";
 import { siteMessages } from "@lightcone/base";
 import { address } from "./address.ts";
-import { toLabSlug, type LessonIR } from "@lightcone/lessons";
+import { toLabSlug, type LessonIR } from "@lightcone/mdx";
 import type { ReadCourse } from "./content.ts";
 import { LabLinks } from "./labs/lab-links.tsx";
 import { PathTime } from "./time-notes.tsx";

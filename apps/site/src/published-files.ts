@@ -1,6 +1,6 @@
 /** The pictures and handouts that lessons and labs name. The site serves no other file of a course. */
-import type { LessonIR } from "@lightcone/lessons";
-import { passiveSvg } from "@lightcone/lessons/load";
+import type { LessonIR } from "@lightcone/mdx";
+import { passiveSvg } from "@lightcone/mdx/load";
 import { course, fileAt, recordedVerdicts, type ReadCourse } from "./content.ts";
 import { mediaType } from "./media-type.ts";
 

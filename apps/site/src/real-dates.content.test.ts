@@ -2,20 +2,20 @@
  * `let fetchedAt = 0; if (Date.now() - fetchedAt > 30_000) …` is right in Node, but fails in 1970, and in a model without clocks.
  * So this test runs everything in which a reader can write async code, and reads the date on every node that starts.
  */
-import { library } from "@lightcone/cell-library";
+import { library } from "@lightcone/cells/library";
 import { deep } from "@lightcone/config/covered";
-import { exerciseTest, piecesOf, textsOf } from "@lightcone/lessons";
-import { openCourse } from "@lightcone/lessons/load";
+import { exerciseTest, piecesOf, textsOf } from "@lightcone/mdx";
+import { openCourse } from "@lightcone/mdx/load";
 import {
   createAnswerRequest,
   createInputCell,
   createNotebook,
   servicesModule,
   usesServices,
-} from "@lightcone/notebook";
-import { createStageRequest } from "@lightcone/notebook/labs";
-import { opponentModule } from "@lightcone/notebook/module-names";
-import { executeChain } from "@lightcone/runtime";
+} from "@lightcone/cells";
+import { createStageRequest } from "@lightcone/cells/labs";
+import { opponentModule } from "@lightcone/cells/module-names";
+import { executeChain } from "@lightcone/cells/runtime";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -103,7 +103,7 @@ async function lessonRequests(entry, from = reader) {
 async function starterRequests() {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-dates-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  cpSync(join(root, "packages/cli/template/course/lessons"), join(folder, "lessons"), { recursive: true });
+  cpSync(join(root, "apps/cli/template/course/lessons"), join(folder, "lessons"), { recursive: true });
   const lessons = [{ slug: "first-lesson", path: "lessons/first-lesson/lesson.mdx" }];
   writeFileSync(
     join(folder, "course.json"),
@@ -144,7 +144,7 @@ test("async code is found in lessons, in labs and in the templates of notebooks"
 });
 
 test("the other templates of the command have no async code that this test would have to run", () => {
-  const folder = join(root, "packages/cli/template");
+  const folder = join(root, "apps/cli/template");
   const others = readdirSync(folder, { withFileTypes: true }).filter(
     (one) => one.isDirectory() && one.name !== "course",
   );

@@ -1,7 +1,7 @@
 /** The outputs of cells with `record=choices`. They are a file of their own, so that they do not delay their page. */
 import type { CellResult } from "@lightcone/components";
-import { combinationsOf, usesHiddenSolution, type Combination, type LessonIR } from "@lightcone/lessons";
-import { assetOf, type Asset } from "@lightcone/lessons/load";
+import { combinationsOf, usesHiddenSolution, type Combination, type LessonIR } from "@lightcone/mdx";
+import { assetOf, type Asset } from "@lightcone/mdx/load";
 import { recording, type ReadCourse } from "./content.ts";
 
 /** Null if the lesson has no such outputs. */

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { formerLessonsOf } from "@lightcone/lessons";
-import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
+import { formerLessonsOf } from "@lightcone/mdx";
+import { cutCellsOf, replacedCellsOf } from "@lightcone/mdx/successors";
 import { expect, test } from "vitest";
 import { embedAddresses, findEmbed, movedEmbeds } from "./embed/pages.ts";
 import { realCourse } from "./fixtures/real-course.ts";

@@ -1,8 +1,8 @@
 /** The ids by which links and saved work find a part of our course. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { LessonIR } from "@lightcone/lessons";
-import { cutCellsOf } from "@lightcone/lessons/successors";
+import type { LessonIR } from "@lightcone/mdx";
+import { cutCellsOf } from "@lightcone/mdx/successors";
 
 /** A line is the slug of a lesson or the name of a lab, a kind of part, and the ids of that kind. */
 export const releasedIdsFile = join(import.meta.dirname, "released-ids.txt");

@@ -1,8 +1,8 @@
 /** Everything that the site publishes of stored repairs. Each round has a file of its own, which "Stuck?" loads. */
 import type { RepairHelp } from "@lightcone/components";
-import { hasSecretRepair, type LessonIR } from "@lightcone/lessons";
-import type { LessonRepair } from "@lightcone/lessons/repair";
-import { type Asset, assetOf } from "@lightcone/lessons/load";
+import { hasSecretRepair, type LessonIR } from "@lightcone/mdx";
+import type { LessonRepair } from "@lightcone/mdx/repair";
+import { type Asset, assetOf } from "@lightcone/mdx/load";
 import { assetAddress } from "./assets.ts";
 import type { ReadCourse } from "./content.ts";
 import { asideHtml } from "./exercise-data.ts";

@@ -1,4 +1,4 @@
-import type { LessonProblem } from "@lightcone/lessons";
+import type { LessonProblem } from "@lightcone/mdx";
 
 /** The message of a failed build, with one line for each problem. */
 export function report(problems: readonly LessonProblem[]): string {

@@ -1,6 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { sitePages } from "@lightcone/lessons/load";
+import { sitePages } from "@lightcone/mdx/load";
 import { expect, test } from "vitest";
 
 test("a lesson can link to every page of the site, and to no other", async () => {

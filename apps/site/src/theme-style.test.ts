@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { standardColors } from "@lightcone/lessons/load";
+import { standardColors } from "@lightcone/mdx/load";
 import { expect, test } from "vitest";
 import { themeStyle, variableOf } from "./theme-style.ts";
 

@@ -1,4 +1,4 @@
-import { standardColors, type Theme, type ThemeFont } from "@lightcone/lessons/load";
+import { standardColors, type Theme, type ThemeFont } from "@lightcone/mdx/load";
 import { assetAddress } from "./assets.ts";
 
 /** The variable of each font, and the fonts for characters that the course's own font lacks. */

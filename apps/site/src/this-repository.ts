@@ -1,4 +1,4 @@
-import type { Course } from "@lightcone/lessons";
+import type { Course } from "@lightcone/mdx";
 
 /** The web address in `repository` of the root's `package.json`, which `next.config.mjs` passes on. It may be empty. */
 const thisRepository = () => process.env.LIGHTCONE_REPOSITORY ?? "";

@@ -70,9 +70,9 @@ Object.assign(process.env, {
 await serveWithNext(Number(port), basePath, access);
 void command();
 
-const inSandbox = /^(base|cell-library|sandbox|runtime|notebook|simulation)\/src\//;
+const inSandbox = /^(base|cells|sandbox|simulation)\/src\//;
 const inCells =
-  /^(base|cell-library|simulation|histories|checkers|diagrams|protocols|matrix)\/(src\/|package\.json$)/;
+  /^(base|cells|simulation|histories|checkers|diagrams|opponent|protocols)\/(src\/|matrix\/|package\.json$)/;
 onChange(join(root, "packages"), (path) => {
   if (path.includes(".test.")) return;
   if (inSandbox.test(path)) void sandbox();

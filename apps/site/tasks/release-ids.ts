@@ -1,7 +1,7 @@
 /** Appends the new ids of our course to the list of released ones. This is a step of each release. */
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadWhole, openCourse } from "@lightcone/lessons/load";
+import { loadWhole, openCourse } from "@lightcone/mdx/load";
 import { listIds, readReleasedIds, releasedIdsFile } from "../src/released-ids.ts";
 import { report } from "../src/report.ts";
 

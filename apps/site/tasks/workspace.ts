@@ -25,7 +25,7 @@ export function chosenCourse(): string {
 export const workingFolder = (): string => (process.env["LIGHTCONE_COURSE"] ? chosenCourse() : root);
 
 export const startLightcone = (args: readonly string[], options: SpawnOptions): ChildProcess =>
-  spawn(process.execPath, [join(root, "packages/cli/bin/lightcone.mjs"), ...args], {
+  spawn(process.execPath, [join(root, "apps/cli/bin/lightcone.mjs"), ...args], {
     stdio: "inherit",
     ...options,
   });

@@ -1,5 +1,5 @@
-import { type CourseLesson, isError } from "@lightcone/lessons";
-import { readingProblems } from "@lightcone/lessons/load";
+import { type CourseLesson, isError } from "@lightcone/mdx";
+import { readingProblems } from "@lightcone/mdx/load";
 import type { CheckContext } from "../src/cells/context.ts";
 import { type Outcome, reviewLesson } from "../src/check/lesson.ts";
 import { openCourseAt } from "../src/course/load.ts";

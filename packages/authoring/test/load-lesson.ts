@@ -1,5 +1,5 @@
-import { findLesson, type LessonIR } from "@lightcone/lessons";
-import type { Loaded } from "@lightcone/lessons/load";
+import { findLesson, type LessonIR } from "@lightcone/mdx";
+import type { Loaded } from "@lightcone/mdx/load";
 import { openCourseAt } from "../src/course/load.ts";
 
 /** Reads the lesson with this slug from the course in a folder. */

@@ -1,4 +1,4 @@
-import { hashText, type Receipt2 } from "@lightcone/notebook/exercises";
+import { hashText, type Receipt2 } from "@lightcone/cells/exercises";
 import { judgeRequest } from "../src/exercises/judge-request.ts";
 import { thisRelease } from "../src/compare/release.ts";
 import { loadLesson } from "./load-lesson.ts";

@@ -1,6 +1,6 @@
 /** The part of `everywhere.ts` that a test can judge without a second engine. */
 import * as kernel from "@lightcone/simulation";
-import { executeChain } from "../src/execute-chain.ts";
+import { executeChain } from "../src/runtime/execute-chain.ts";
 import { samples } from "./samples.ts";
 import { reportOf } from "./toy-library.ts";
 

@@ -1,7 +1,7 @@
-import type { CellResult } from "../src/result.ts";
-import { executeChain } from "../src/execute-chain.ts";
-import type { Library } from "../src/library.ts";
-import type { Realm } from "../src/realm/realm.ts";
+import type { CellResult } from "../src/runtime/result.ts";
+import { executeChain } from "../src/runtime/execute-chain.ts";
+import type { Library } from "../src/runtime/library.ts";
+import type { Realm } from "../src/runtime/realm/realm.ts";
 
 /**
  * A small library for tests: `count` spends events, `picture` makes a value that can be drawn, `fail` throws an error,

@@ -4,7 +4,7 @@ import { findImports, orderProblems, readSources, type Source } from "@lightcone
 import { expect, test } from "vitest";
 
 /** From the bottom to the top. */
-const folders = [".", "session", "ui", "editor", "figures", "lesson", "pages", "index.ts"];
+const folders = [".", "session", "notebook-files", "ui", "editor", "figures", "lesson", "pages", "index.ts"];
 
 /** The state of a page. */
 const withoutViews = /^session\//;

@@ -2,7 +2,7 @@
  * An exercise whose task is higher than the window, and whose test fails, and a quiz. In a lesson named "long", the answer is
  * long, and in one named "easy", it passes.
  */
-import { translationFor } from "@lightcone/lessons/catalog";
+import { translationFor } from "@lightcone/mdx/catalog";
 import { Exercise, Notebook, Quiz } from "../src/index.ts";
 import { TranslationProvider } from "../src/ui/page/language.tsx";
 import { showPage } from "./show-page.tsx";

@@ -1,6 +1,6 @@
 /** A figure with a slider, and two setup cells, of which it uses one. The page's name is the kind of its recorded output. */
-import { greeting } from "@lightcone/notebook-files/test/greeting";
-import { toInputId } from "@lightcone/notebook/inputs";
+import { greeting } from "./notebook-files/greeting.ts";
+import { toInputId } from "@lightcone/cells/inputs";
 import { Cell, Notebook, Slider } from "../src/index.ts";
 import { inputs } from "./examples/inputs.ts";
 import { cellOf, resultOf, valueOf } from "./examples/lesson.ts";

@@ -1,5 +1,5 @@
 /** A page with links that have cards, for browser tests. */
-import type { Definition, Work } from "@lightcone/lessons";
+import type { Definition, Work } from "@lightcone/mdx";
 import { createRoot } from "react-dom/client";
 import { Cards, Cite, Definitions, References, Term } from "../src/index.ts";
 

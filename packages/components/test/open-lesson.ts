@@ -1,5 +1,5 @@
 import { cellMessages } from "@lightcone/base";
-import * as notebook from "@lightcone/notebook";
+import * as notebook from "@lightcone/cells";
 import { vi } from "vitest";
 import type { Lesson } from "../src/session/lesson.ts";
 import type { CellResult } from "../src/session/result.ts";

@@ -1,8 +1,8 @@
 import { playerMessages } from "@lightcone/base";
-import { library } from "@lightcone/cell-library";
-import * as notebook from "@lightcone/notebook";
-import { createInputCell } from "@lightcone/notebook/inputs";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import * as notebook from "@lightcone/cells";
+import { createInputCell } from "@lightcone/cells/inputs";
+import { executeChain } from "@lightcone/cells/runtime";
 import { vi } from "vitest";
 import type { CellResult, RunRequest } from "../src/session/result.ts";
 import { drawnRun } from "../src/session/lesson-state.ts";

@@ -1,5 +1,5 @@
-import { library } from "@lightcone/cell-library";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { executeChain } from "@lightcone/cells/runtime";
 import type { BrowserContextOptions } from "@playwright/test";
 import type { QuestionData } from "../src/session/lesson.ts";
 import type { RunRequest } from "../src/session/result.ts";

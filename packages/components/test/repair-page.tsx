@@ -1,5 +1,5 @@
 /** A lesson with repairs, whose cells the test runs in its own process. */
-import * as notebook from "@lightcone/notebook";
+import * as notebook from "@lightcone/cells";
 import type { Sandbox } from "@lightcone/sandbox";
 import { useLayoutEffect, useState } from "react";
 import { Cell, Exercise, Slider, Slides } from "../src/index.ts";

@@ -1,4 +1,4 @@
-import type { ReplacedGames } from "@lightcone/lessons/successors";
+import type { ReplacedGames } from "@lightcone/mdx/successors";
 import { onTestFinished, vi } from "vitest";
 
 /** Gives the page the table that the layout of a site gives it. */

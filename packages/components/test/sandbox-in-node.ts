@@ -1,4 +1,10 @@
-import { executeChain, type Library, openWarmRealm, type Realm, type WarmRealm } from "@lightcone/runtime";
+import {
+  executeChain,
+  type Library,
+  openWarmRealm,
+  type Realm,
+  type WarmRealm,
+} from "@lightcone/cells/runtime";
 import type { Sandbox } from "@lightcone/sandbox";
 import { runInNewContext } from "node:vm";
 import { failure } from "./examples/lesson.ts";

@@ -1,4 +1,4 @@
-import type { CellSource } from "@lightcone/runtime";
+import type { CellSource } from "@lightcone/cells/runtime";
 import type { ToWorker } from "./messages.ts";
 import { type Run, type RunOptions, startRun } from "./run.ts";
 

@@ -1,4 +1,4 @@
-import type { CellError } from "@lightcone/runtime";
+import type { CellError } from "@lightcone/cells/runtime";
 
 /** The error of a run that ended without a result of its worker. */
 export type Failure = Pick<CellError, "kind" | "message" | "hint" | "detail">;

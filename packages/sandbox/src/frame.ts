@@ -1,4 +1,4 @@
-import type { RunRequest } from "@lightcone/runtime";
+import type { RunRequest } from "@lightcone/cells/runtime";
 import { openCompiler } from "./compiler.ts";
 import {
   areSameEntryPoints,

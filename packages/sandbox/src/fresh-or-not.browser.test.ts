@@ -1,6 +1,6 @@
 // @module-tag deep
 /** The result of a chain does not depend on earlier runs in the same sandbox, in a real browser. */
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import type { Page } from "@playwright/test";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,4 +1,4 @@
-import type { CellResult, LongLoop, Output, RunRequest } from "@lightcone/runtime";
+import type { CellResult, LongLoop, Output, RunRequest } from "@lightcone/cells/runtime";
 import * as failures from "./failures.ts";
 import type { Failure } from "./failures.ts";
 import { limits, sizeOf } from "./limits.ts";

@@ -1,4 +1,4 @@
-import type { Output } from "@lightcone/runtime";
+import type { Output } from "@lightcone/cells/runtime";
 import { describe, expect, test } from "vitest";
 import { limits } from "./limits.ts";
 import {

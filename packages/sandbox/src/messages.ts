@@ -12,7 +12,7 @@ import type {
   RunRequest,
   Shown,
   WorkProgress,
-} from "@lightcone/runtime";
+} from "@lightcone/cells/runtime";
 import * as z from "zod/mini";
 import { limits, sizeOf } from "./limits.ts";
 

@@ -1,4 +1,4 @@
-import { type Exports, isCourseModule, type Script } from "@lightcone/runtime";
+import { type Exports, isCourseModule, type Script } from "@lightcone/cells/runtime";
 import type { EntryPointCode } from "./messages.ts";
 
 type EntryPointScript = (module: { exports: Exports }, require: (name: string) => Exports) => void;

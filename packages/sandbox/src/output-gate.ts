@@ -1,4 +1,4 @@
-import type { Output } from "@lightcone/runtime";
+import type { Output } from "@lightcone/cells/runtime";
 import { limits, measured, sizeOf } from "./limits.ts";
 
 /** The output that replaces everything over the limits. The space for it also covers the envelope of a message. */

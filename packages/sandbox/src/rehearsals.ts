@@ -1,4 +1,4 @@
-import type { RunRequest } from "@lightcone/runtime";
+import type { RunRequest } from "@lightcone/cells/runtime";
 import type { FromFrame } from "./messages.ts";
 import type { Run } from "./run.ts";
 

@@ -1,4 +1,4 @@
-import { createAbsentError } from "@lightcone/runtime";
+import { createAbsentError } from "@lightcone/cells/runtime";
 
 const noMessages = "a cell speaks to the page through its outputs: its last value, `console` and `show`.";
 

@@ -1,5 +1,5 @@
-import type { Answer, Attempt, Part, RunRequest } from "@lightcone/runtime";
-import { executeDivided, type PoolWorker, type WorkProgress } from "@lightcone/runtime/division";
+import type { Answer, Attempt, Part, RunRequest } from "@lightcone/cells/runtime";
+import { executeDivided, type PoolWorker, type WorkProgress } from "@lightcone/cells/runtime/division";
 import { afterMessages } from "./after-messages.ts";
 import {
   type Activity,

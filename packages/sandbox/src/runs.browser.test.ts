@@ -1,5 +1,5 @@
 /** Cells that run, misbehave and are stopped in the complete sandbox, in a real browser. */
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Page } from "@playwright/test";
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

@@ -1,4 +1,4 @@
-import type { CellResult, CellSource, Output, RunRequest, WorkProgress } from "@lightcone/runtime";
+import type { CellResult, CellSource, Output, RunRequest, WorkProgress } from "@lightcone/cells/runtime";
 import type { EntryPointCode } from "./messages.ts";
 
 /** Runs the cells of a lesson, in workers inside a frame with an opaque origin. */

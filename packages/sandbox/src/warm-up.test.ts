@@ -1,4 +1,4 @@
-import { executeChain } from "@lightcone/runtime";
+import { executeChain } from "@lightcone/cells/runtime";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { warmUp } from "./warm-up.ts";
 

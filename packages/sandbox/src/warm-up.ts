@@ -1,5 +1,5 @@
-import type { CellSource, RunRequest } from "@lightcone/runtime";
-import { precompile } from "@lightcone/runtime/prepare";
+import type { CellSource, RunRequest } from "@lightcone/cells/runtime";
+import { precompile } from "@lightcone/cells/runtime/prepare";
 
 const plainChain = [
   { id: "first", source: "const first: { count: number } = { count: 1 };" },

@@ -1,5 +1,5 @@
 /** Runs in quick succession that share a worker, in a real browser. */
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { setStage, type Stage } from "../test/stage.ts";

@@ -1,4 +1,4 @@
-import type { RunRequest } from "@lightcone/runtime";
+import type { RunRequest } from "@lightcone/cells/runtime";
 import { afterMessages } from "./after-messages.ts";
 import { type FromFrame, fromWorker, read, type ToWarmWorker, type ToWorker } from "./messages.ts";
 import { type Run, startRun } from "./run.ts";

@@ -1,6 +1,6 @@
 /** Long work of a cell, divided among the workers of the sandbox, in a real browser. */
 import { deep } from "@lightcone/config/covered";
-import { executeChain, type CellResult, type WorkProgress } from "@lightcone/runtime";
+import { executeChain, type CellResult, type WorkProgress } from "@lightcone/cells/runtime";
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { setStage, type Stage } from "../test/stage.ts";

@@ -8,7 +8,7 @@ import {
   type Round,
   type RunRequest,
   type WarmRealm,
-} from "@lightcone/runtime";
+} from "@lightcone/cells/runtime";
 import { limits } from "./limits.ts";
 import { addEntryPoints } from "./open-entry-points.ts";
 import { removeGlobals } from "./removed-globals.ts";

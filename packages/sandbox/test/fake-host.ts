@@ -1,4 +1,4 @@
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import { expect } from "vitest";
 import { createHost } from "../src/host.ts";
 import type { FromFrame } from "../src/messages.ts";

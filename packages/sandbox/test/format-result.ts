@@ -1,4 +1,4 @@
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 
 /** A result as text, with one line per output and one for the error. */
 export function formatResult({ outputs, error }: CellResult): string {

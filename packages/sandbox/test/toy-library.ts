@@ -1,4 +1,4 @@
-import type { Library } from "@lightcone/runtime";
+import type { Library } from "@lightcone/cells/runtime";
 
 /** A number that identifies the worker. */
 const me = Math.random();

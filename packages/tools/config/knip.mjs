@@ -26,7 +26,7 @@ const notImported = {
       "src/workloads/services/*.js",
     ],
   },
-  "cell-library": { ignoreDependencies: ["@lightcone/matrix", "@lightcone/opponent"] },
+  cells: { ignoreDependencies: ["@lightcone/opponent"] },
   cli: {
     entry: [
       "batch/*.ts",
@@ -47,7 +47,7 @@ const notImported = {
     ],
     ignoreDependencies: ["@oxc-node/core", "oxfmt", "oxlint"],
   },
-  content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
+  content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/services"] },
   release: {
     entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"],
     ignoreDependencies: ["@lightcone/.+"],

@@ -20,7 +20,7 @@ export const layers = {
     folder: "packages/protocols",
     platform: "pure",
     imports: ["simulation"],
-    // Claims and tests may need a checker. The code that learners import does not.
+    // Claims, the matrix and tests may need a checker. The protocols themselves do not.
     development: ["checkers"],
   },
   services: {
@@ -31,14 +31,6 @@ export const layers = {
   },
   histories: { folder: "packages/histories", platform: "pure", imports: ["simulation"] },
   checkers: { folder: "packages/checkers", platform: "pure", imports: ["histories", "simulation"] },
-  matrix: {
-    folder: "packages/matrix",
-    platform: "pure",
-    imports: ["protocols", "checkers", "simulation"],
-  },
-  notebook: { folder: "packages/notebook", platform: "pure", imports: [] },
-  // It runs cells with any library, so a lint rule lets it import only the arithmetic of the simulation and the compiler of services.
-  runtime: { folder: "packages/runtime", platform: "pure", imports: ["notebook", "services", "simulation"] },
   diagrams: {
     folder: "packages/diagrams",
     platform: "pure",
@@ -49,69 +41,41 @@ export const layers = {
     platform: "pure",
     imports: ["diagrams", "checkers", "simulation"],
   },
-  sandbox: { folder: "packages/sandbox", platform: "browser", imports: ["runtime"] },
-  lessons: { folder: "packages/lessons", platform: "node", imports: ["notebook"] },
-  "notebook-files": {
-    folder: "packages/notebook-files",
-    platform: "browser",
-    imports: ["diagrams", "lessons", "notebook", "runtime"],
-  },
+  sandbox: { folder: "packages/sandbox", platform: "browser", imports: ["cells"] },
+  mdx: { folder: "packages/mdx", platform: "node", imports: ["cells"] },
   components: {
     folder: "packages/components",
     platform: "browser",
-    imports: ["sandbox", "opponent", "diagrams", "lessons", "notebook", "notebook-files"],
-    // Tests compare a notebook's output with that of the runtime, and play games, without a browser.
-    development: ["runtime", "cell-library"],
+    imports: ["sandbox", "opponent", "diagrams", "mdx", "cells"],
   },
-  "cell-library": {
-    folder: "packages/cell-library",
+  cells: {
+    folder: "packages/cells",
     platform: "pure",
-    imports: ["opponent", "matrix", "protocols", "services", "checkers", "simulation"],
-    // Its tests run cells in the same runtime as readers do.
-    development: ["notebook", "runtime"],
+    imports: ["opponent", "protocols", "services", "checkers", "simulation"],
   },
   content: {
     folder: "content",
     platform: "pure",
-    imports: ["cell-library", "matrix", "protocols", "services", "checkers", "simulation"],
+    imports: ["cells", "protocols", "services", "checkers", "simulation"],
   },
   authoring: {
     folder: "packages/authoring",
     platform: "node",
-    imports: [
-      "lessons",
-      "runtime",
-      "notebook",
-      "opponent",
-      "diagrams",
-      "matrix",
-      "protocols",
-      "checkers",
-      "simulation",
-    ],
+    imports: ["mdx", "cells", "opponent", "diagrams", "protocols", "checkers", "simulation"],
   },
   "site-builder": {
     folder: "packages/site-builder",
     platform: "node",
-    imports: ["cell-library", "lessons", "sandbox"],
-    // A test gives the root module to the compiler of the editor.
-    development: ["notebook"],
-  },
-  processes: {
-    folder: "packages/processes",
-    platform: "node",
-    imports: ["diagrams", "histories", "simulation"],
-    development: ["protocols"],
+    imports: ["cells", "mdx", "sandbox"],
   },
   cli: {
-    folder: "packages/cli",
+    folder: "apps/cli",
     platform: "node",
     imports: [
       "authoring",
-      "processes",
       "site-builder",
-      "lessons",
-      "notebook",
+      "mdx",
+      "cells",
       "diagrams",
       "checkers",
       "histories",
@@ -123,33 +87,29 @@ export const layers = {
   site: {
     folder: "apps/site",
     platform: "browser",
-    imports: ["components", "lessons", "cell-library", "sandbox", "site-builder"],
-    // Its tests run the examples of the docs as cells.
-    development: ["runtime", "notebook"],
+    imports: ["components", "mdx", "cells", "sandbox", "site-builder"],
   },
   recorder: {
-    folder: "packages/recorder",
+    folder: "packages/tools/recorder",
     platform: "node",
     imports: ["protocols", "histories", "simulation"],
   },
   // It makes the package `lightcone` from everything that a user needs.
   release: {
-    folder: "packages/release",
+    folder: "packages/tools/release",
     platform: "node",
-    imports: ["cli", "cell-library", "content", "site", "site-builder"],
+    imports: ["cli", "cells", "content", "site", "site-builder"],
   },
   bench: {
-    folder: "packages/bench",
+    folder: "packages/tools/bench",
     platform: "node",
     imports: [
       "authoring",
-      "cell-library",
+      "cells",
       "cli",
       "config",
-      "lessons",
-      "notebook",
+      "mdx",
       "opponent",
-      "runtime",
       "sandbox",
       "protocols",
       "services",
@@ -162,9 +122,9 @@ export const layers = {
     folder: "apps/site-e2e",
     platform: "node",
     imports: ["site", "site-builder"],
-    development: ["lessons"],
+    development: ["mdx"],
   },
-  config: { folder: "packages/config", platform: "node", imports: [] },
+  config: { folder: "packages/tools/config", platform: "node", imports: [] },
 };
 
 /**
@@ -199,7 +159,6 @@ export const corePackages = [
   "checkers",
   "protocols",
   "services",
-  "matrix",
   "diagrams",
   "opponent",
 ];

@@ -84,6 +84,6 @@ function requireRelease(commit) {
 
 /** @param {string[]} args */
 function git(...args) {
-  const cwd = join(import.meta.dirname, "../..");
+  const cwd = join(import.meta.dirname, "../../..");
   return execFileSync("git", args, { cwd, maxBuffer: Infinity, stdio: "pipe" });
 }

@@ -12,7 +12,10 @@ const ofKind = (/** @type {string} */ kind) => [`**/*.${kind}.test.{ts,tsx}`, `*
 const patterns = {
   browser: ofKind("browser"),
   // The second test reads every style sheet of its package. Among the unit tests, it would rerun all of them after each edit there.
-  repository: [`packages/config/${testFiles}`, "packages/components/src/figures/drawing-styles.test.ts"],
+  repository: [
+    `packages/tools/config/${testFiles}`,
+    "packages/components/src/figures/drawing-styles.test.ts",
+  ],
   smoke: ofKind("smoke"),
   manual: ofKind("manual"),
   content: ofKind("content"),

@@ -7,7 +7,7 @@ import { corePackages } from "./layers.mjs";
 import { testFiles, testProjects } from "./test-projects.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
-const { resolve } = createRequire(here("../simulation/package.json"));
+const { resolve } = createRequire(here("../../simulation/package.json"));
 const isDeep = Boolean(process.env["LIGHTCONE_DEEP"]);
 /** Set if Nx runs the tests. */
 const target = process.env["NX_TASK_TARGET_TARGET"];
@@ -89,7 +89,7 @@ const workspace = defineConfig({
 
 /** Vitest also finds the root's settings when it starts in a project. It then runs the tests below that folder. */
 function settingsIn(/** @type {string} */ folder) {
-  const [top, name = ""] = relative(here("../.."), folder).split(sep);
+  const [top, name = ""] = relative(here("../../.."), folder).split(sep);
   if (top === "") return workspace;
   return mergeConfig(corePackages.includes(name) ? computing : shared, { test: ofRun });
 }

@@ -1,9 +1,4 @@
-import {
-  faultNames,
-  latencyDistributions,
-  type Settings,
-  topologyNames,
-} from "@lightcone/processes/settings";
+import { faultNames, latencyDistributions, type Settings, topologyNames } from "../processes/settings.ts";
 import { command } from "../command.ts";
 import { workloadArguments, workloadOptions } from "../histories/workload-options.ts";
 import { flag, parseOptions, text, texts, type Parsed, type Values } from "../parse-options.ts";

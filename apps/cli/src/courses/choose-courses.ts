@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
-import { type Course, findLesson, labNames } from "@lightcone/lessons";
-import type { CourseList } from "@lightcone/lessons/load";
+import { type Course, findLesson, labNames } from "@lightcone/mdx";
+import type { CourseList } from "@lightcone/mdx/load";
 import { courseTitlesIn } from "@lightcone/authoring/commands";
 
 type Courses = CourseList["courses"];

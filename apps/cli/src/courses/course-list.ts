@@ -1,7 +1,7 @@
 /** Finds and reads `courses.json`, which joins several courses into one site. */
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { CourseList } from "@lightcone/mdx/load";
 import { courseFolder, formatProblem, type Problem } from "@lightcone/authoring/course";
 
 export const listFile = "courses.json";
@@ -22,7 +22,7 @@ export async function readList(top: string, cwd: string): Promise<CourseList | s
 
 /** The readable part of the list, and the mistakes in it and in the `course.json` of each course. */
 export async function salvageList(top: string, cwd: string) {
-  const { loadCourseList, readablePart, readingProblems } = await import("@lightcone/lessons/load");
+  const { loadCourseList, readablePart, readingProblems } = await import("@lightcone/mdx/load");
   const read = await loadCourseList(top, relative(cwd, top).replaceAll(sep, "/"));
   return { list: readablePart(read), problems: readingProblems(read) };
 }

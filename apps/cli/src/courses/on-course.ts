@@ -1,7 +1,7 @@
 /** Finds the course that a command works on: the one around the current folder, or some of a site with several. */
 import { join, resolve } from "node:path";
 import { findCourse } from "@lightcone/authoring/course";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { CourseList } from "@lightcone/mdx/load";
 import type { Call } from "../command.ts";
 import { type CourseContext, inCourse } from "../context.ts";
 import type { Clues } from "./choose-courses.ts";

@@ -88,7 +88,7 @@ test("only one course may keep the saved work of a site without ids", async () =
 test("receipts go to the course that they name", async () => {
   const released = join(
     import.meta.dirname,
-    "../../../authoring/test/fixtures/released/receipts/receipt-method-sell-once.json",
+    "../../../../packages/authoring/test/fixtures/released/receipts/receipt-method-sell-once.json",
   );
   const receipt = JSON.parse(await readFile(released, "utf8"));
   await lightcone("new lesson Method --course advanced");

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { openCourse } from "@lightcone/lessons/load";
+import { openCourse } from "@lightcone/mdx/load";
 import { expect, onTestFinished, test } from "vitest";
 import { isAffected } from "./affected-lessons.ts";
 

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import type { CourseLesson } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { CourseLesson } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
 
 /** Whether a lesson must be recorded again after these files have changed. Their paths begin at the folder of the course. */
 export async function isAffected(

@@ -2,9 +2,9 @@
 import { realpathSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
 import type { StarterTask } from "@lightcone/authoring/check";
-import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
-import { openFolder, type CourseFolder } from "@lightcone/lessons/course-folder";
-import { decodeText } from "@lightcone/lessons/load";
+import type { BlockAnswer, BlockRequest } from "@lightcone/mdx/blocks";
+import { openFolder, type CourseFolder } from "@lightcone/mdx/course-folder";
+import { decodeText } from "@lightcone/mdx/load";
 import { z } from "zod";
 import { withCell, withText } from "./edit-bytes.ts";
 import { findBlock, sentenceOf } from "./find-block.ts";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { CourseList } from "@lightcone/mdx/load";
 import { dev } from "./dev.ts";
 import { readList } from "../courses/course-list.ts";
 import type { CourseContext } from "../context.ts";

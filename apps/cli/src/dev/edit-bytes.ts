@@ -1,7 +1,7 @@
 /** Changes some lines of a file, and keeps all its other bytes: the encoding, the byte order mark and the ending of each line. */
 import { findFencedBlocks, groupBy } from "@lightcone/base";
-import { decodeExport } from "@lightcone/lessons/encodings";
-import { encodeText } from "@lightcone/lessons/load";
+import { decodeExport } from "@lightcone/mdx/encodings";
+import { encodeText } from "@lightcone/mdx/load";
 
 /** The last line of a file has no ending, and may be empty. */
 type Line = { readonly text: string; readonly ending: string };

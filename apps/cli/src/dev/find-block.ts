@@ -1,10 +1,10 @@
 /** Finds the file and the code of a cell, a starter or a solution. */
 import type { StarterTask } from "@lightcone/authoring/check";
-import { isError, isIncluded, labNames, toLabSlug, textsOf } from "@lightcone/lessons";
-import type { CourseLesson, LessonProblem } from "@lightcone/lessons";
-import type { Block } from "@lightcone/lessons/blocks";
-import type { CourseFolder } from "@lightcone/lessons/course-folder";
-import { openCourse, type CourseReader } from "@lightcone/lessons/load";
+import { isError, isIncluded, labNames, toLabSlug, textsOf } from "@lightcone/mdx";
+import type { CourseLesson, LessonProblem } from "@lightcone/mdx";
+import type { Block } from "@lightcone/mdx/blocks";
+import type { CourseFolder } from "@lightcone/mdx/course-folder";
+import { openCourse, type CourseReader } from "@lightcone/mdx/load";
 
 type Found = {
   /** From the folder of the course. */

@@ -4,11 +4,11 @@
  */
 import { dirname } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import { combinationsOf, textsOf, type CourseLesson } from "@lightcone/lessons";
-import { todoFile, translationsFile } from "@lightcone/lessons/editor";
-import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
-import { createNotebook } from "@lightcone/notebook";
-import { coursePrefix, mayImport } from "@lightcone/notebook/module-names";
+import { combinationsOf, textsOf, type CourseLesson } from "@lightcone/mdx";
+import { todoFile, translationsFile } from "@lightcone/mdx/editor";
+import { recordingsFolder, type CourseReader } from "@lightcone/mdx/load";
+import { createNotebook } from "@lightcone/cells";
+import { coursePrefix, mayImport } from "@lightcone/cells/module-names";
 import {
   asidesOf,
   checkModules,

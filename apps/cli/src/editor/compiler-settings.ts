@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
-import type { CourseLesson } from "@lightcone/lessons";
-import { coursePrefix } from "@lightcone/notebook/module-names";
+import type { CourseLesson } from "@lightcone/mdx";
+import { coursePrefix } from "@lightcone/cells/module-names";
 import { root } from "../folders.ts";
 import { namesFile } from "./lesson-names.ts";
 import { generated, pathFrom } from "./places.ts";
@@ -45,7 +45,7 @@ export async function compilerSettings({ course, lessons, labs }: Layout): Promi
   ];
   const modules: Paths = [
     [`${coursePrefix}*`, [join(course, "modules/*.ts")]],
-    ...(existsSync(join(root, "packages/cli/src")) ? clonePaths() : []),
+    ...(existsSync(join(root, "apps/cli/src")) ? clonePaths() : []),
   ];
   const merged = await Promise.all(labs.map((lab) => mergedFolders(join(course, lab))));
   return {
@@ -82,7 +82,7 @@ function clonePaths(): Paths {
   return Object.entries(exports).flatMap(([subpath, { types }]) => {
     if (types === undefined) return [];
     const name = posix.join("lightcone", subpath);
-    const source = join(root, types.replace("dist/types", "packages").replace(/\.d\.ts$/, ".ts"));
+    const source = join(root, types.replace("dist/types/", "").replace(/\.d\.ts$/, ".ts"));
     return [[name, [source]] as const];
   });
 }

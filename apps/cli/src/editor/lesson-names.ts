@@ -2,7 +2,7 @@
  * Lets the compiler see the names of a lesson in the files of its exercises. Globals would mix the names of all lessons. But a module
  * sees its own exports, so each file gets the names as exports, through a module augmentation.
  */
-import { piecesOf, type LessonIR } from "@lightcone/lessons";
+import { piecesOf, type LessonIR } from "@lightcone/mdx";
 import {
   toModuleText,
   createNotebook,
@@ -10,7 +10,7 @@ import {
   usesServices,
   webNames,
   type NotebookCell,
-} from "@lightcone/notebook";
+} from "@lightcone/cells";
 
 export const namesFile = "names.d.ts";
 

@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { formatJson, formatProblem } from "@lightcone/authoring/course";
 import { openCourseAt } from "@lightcone/authoring/load";
-import { jsonSchemas, todoFile } from "@lightcone/lessons/editor";
+import { jsonSchemas, todoFile } from "@lightcone/mdx/editor";
 import type { Context, CourseContext } from "../context.ts";
 import { withSettings, type Settings } from "./add-settings.ts";
 import { projectOf, writeGenerated } from "./generated-folder.ts";

@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { formatProblem } from "@lightcone/authoring/course";
-import { planTodoFile, todoFile } from "@lightcone/lessons/editor";
-import type { CourseReader } from "@lightcone/lessons/load";
+import { planTodoFile, todoFile } from "@lightcone/mdx/editor";
+import type { CourseReader } from "@lightcone/mdx/load";
 
 /** Writes or removes the file with the messages to translate. Returns a text for the author, which may be empty. */
 export async function updateTodoFile(reader: CourseReader): Promise<string> {

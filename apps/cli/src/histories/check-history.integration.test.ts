@@ -173,7 +173,7 @@ describe("the command", () => {
   });
 
   test("works outside of a course, and returns its exit status", () => {
-    const bin = join(import.meta.dirname, "../../../cli/bin/lightcone.mjs");
+    const bin = join(import.meta.dirname, "../../bin/lightcone.mjs");
     const run = spawnSync(process.execPath, [bin, "check-history", join(histories, "stale-key.edn")], {
       cwd: tmpdir(),
       encoding: "utf8",

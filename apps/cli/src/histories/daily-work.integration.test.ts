@@ -126,7 +126,7 @@ test("a log gets few lines of progress, and a terminal one line that is erased",
 
 describe("as a process", () => {
   function start(cwd: string, ...args: string[]) {
-    const bin = join(import.meta.dirname, "../../../cli/bin/lightcone.mjs");
+    const bin = join(import.meta.dirname, "../../bin/lightcone.mjs");
     const child = spawn(process.execPath, [bin, "check-history", ...args], { cwd });
     onTestFinished(() => void child.kill());
     return { child, status: once(child, "close").then(([status]) => status as number) };

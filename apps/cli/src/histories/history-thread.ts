@@ -2,7 +2,7 @@
 import { getHeapStatistics } from "node:v8";
 import { parentPort } from "node:worker_threads";
 import { type CheckedReport, examine, type ExamineProgress, type Report } from "@lightcone/histories/examine";
-import { decodeExport } from "@lightcone/lessons/encodings";
+import { decodeExport } from "@lightcone/mdx/encodings";
 import type { FromThread, Job } from "./examiner.ts";
 import { present } from "./present.ts";
 

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
+import { removeAfterExit } from "@lightcone/mdx/remove-after-exit";
 import { build, stop } from "esbuild";
 import { Mistake } from "@lightcone/simulation";
 import { type AnyProtocol, checkProtocol } from "@lightcone/simulation/parts";

@@ -1,6 +1,6 @@
 import { Console } from "node:console";
 import { resolve } from "node:path";
-import { host } from "@lightcone/processes/host";
+import { host } from "../processes/host/index.ts";
 import { Mistake } from "@lightcone/simulation";
 import { describeError } from "../user-modules.ts";
 import { loadProtocol } from "./load-protocol.ts";

@@ -1,7 +1,7 @@
 /** Converts the pages, decides which of them are public, and writes their copies. */
 import { existsSync } from "node:fs";
 import { basename, join, posix, resolve } from "node:path";
-import { type Course, textsOf } from "@lightcone/lessons";
+import { type Course, textsOf } from "@lightcone/mdx";
 import type { Lesson } from "./add-lessons.ts";
 import { convertPage, type Doubt } from "./convert/convert-page.ts";
 import { capitalize } from "./convert/markdown.ts";

@@ -1,5 +1,5 @@
 import { renameSync, rmSync, symlinkSync } from "node:fs";
-import { loadWhole, openCourse } from "@lightcone/lessons/load";
+import { loadWhole, openCourse } from "@lightcone/mdx/load";
 import { expect, test } from "vitest";
 import { notesWith } from "../../test/notes.ts";
 

@@ -3,7 +3,7 @@ import { readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { openCourseAt } from "@lightcone/authoring/load";
 import { formatProblem } from "@lightcone/authoring/course";
-import { type Course, readCourse, textsOf } from "@lightcone/lessons";
+import { type Course, readCourse, textsOf } from "@lightcone/mdx";
 import type { CourseContext } from "../context.ts";
 import { addLessons } from "./add-lessons.ts";
 import { replaceFile } from "./copies.ts";

@@ -1,6 +1,6 @@
 /** Compares a page with the LaTeX or reStructuredText that it was made from. */
 import { posix } from "node:path";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import type { Original } from "./formats/converted.ts";
 import { lostWords } from "./lost-words.ts";
 import { decodeAddress } from "./source/find-file.ts";

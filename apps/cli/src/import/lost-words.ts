@@ -1,5 +1,5 @@
 /** Compares the words of a note with those of its page. This also finds losses in dialects that no rule knows. */
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { isObject } from "@lightcone/base";
 
 /** The markup of all tools, whose words a reader never sees. */

@@ -1,5 +1,5 @@
 /** Reads a converted page as the site will, and reports how it differs from its note. */
-import { parseLesson } from "@lightcone/lessons";
+import { parseLesson } from "@lightcone/mdx";
 import type { convertPage, Doubt } from "./convert/convert-page.ts";
 import { lineFinder } from "./convert/line-finder.ts";
 import { lostFigures, lostProse, placeOf, placesOf } from "./losses.ts";

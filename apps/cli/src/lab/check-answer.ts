@@ -8,8 +8,8 @@ import {
   type StageResult,
 } from "@lightcone/authoring/labs";
 import { printable } from "@lightcone/histories/examine";
-import type { LabStage } from "@lightcone/lessons";
-import { orderStages, collectFailingSeeds, type SeedChoice } from "@lightcone/notebook/exercises";
+import type { LabStage } from "@lightcone/mdx";
+import { orderStages, collectFailingSeeds, type SeedChoice } from "@lightcone/cells/exercises";
 import { whyNotWritable } from "../histories/outputs.ts";
 import { progressLine } from "../histories/progress-line.ts";
 import type { LabContext } from "./context.ts";

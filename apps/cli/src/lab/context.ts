@@ -1,5 +1,5 @@
-import type { Lab, LabStage } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { Lab, LabStage } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
 import type { CourseContext } from "../context.ts";
 
 export type LabContext = Omit<CourseContext, "course"> & {

@@ -1,7 +1,7 @@
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { maskCommentsAndLiterals } from "@lightcone/notebook";
-import { listSuppliedFiles } from "@lightcone/notebook/exercises";
+import { maskCommentsAndLiterals } from "@lightcone/cells";
+import { listSuppliedFiles } from "@lightcone/cells/exercises";
 import { writeNew } from "../new/new-course.ts";
 import { checkCommand, labCommand, type LabContext, taskCommand } from "./context.ts";
 import type { NewAnswer } from "../commands/lab.ts";

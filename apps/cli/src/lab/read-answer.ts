@@ -1,10 +1,10 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import type { LabAnswer } from "@lightcone/authoring/labs";
-import type { Lab } from "@lightcone/lessons";
-import { decodeUnicode } from "@lightcone/lessons/encodings";
-import { readAnswerFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
-import { readOwnFiles } from "@lightcone/notebook/labs";
+import type { Lab } from "@lightcone/mdx";
+import { decodeUnicode } from "@lightcone/mdx/encodings";
+import { readAnswerFile, labAnswer, mostAnswerBytes } from "@lightcone/cells/exercises";
+import { readOwnFiles } from "@lightcone/cells/labs";
 import { explain } from "../histories/input.ts";
 import { labCommand } from "./context.ts";
 

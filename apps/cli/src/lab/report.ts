@@ -1,5 +1,5 @@
 /** The result of `lab check` as text, as JSON and as a page. */
-import { formatFailure } from "@lightcone/notebook/code-failure";
+import { formatFailure } from "@lightcone/cells/code-failure";
 import {
   type answerTypeProblems,
   type LabAnswer,
@@ -8,10 +8,10 @@ import {
 } from "@lightcone/authoring/labs";
 import { printable } from "@lightcone/histories/examine";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
-import type { Lab, LabStage } from "@lightcone/lessons";
-import { parseTestId, isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
-import { listImpliedImports } from "@lightcone/notebook/implied-imports";
-import { findLanguageHints } from "@lightcone/notebook/habits";
+import type { Lab, LabStage } from "@lightcone/mdx";
+import { parseTestId, isOfLabAnswer, labAnswer } from "@lightcone/cells/exercises";
+import { listImpliedImports } from "@lightcone/cells/implied-imports";
+import { findLanguageHints } from "@lightcone/cells/habits";
 import { checkCommand, taskCommand } from "./context.ts";
 import { labJson } from "../commands/lab.ts";
 import { nameOfFile } from "./read-answer.ts";

@@ -1,6 +1,6 @@
 /** The overview, the tasks and the hints of a lab, as Markdown for the terminal. */
 import { printable } from "@lightcone/histories/examine";
-import type { Lab, LabStage } from "@lightcone/lessons";
+import type { Lab, LabStage } from "@lightcone/mdx";
 import { type LabContext, taskCommand } from "./context.ts";
 import type { ShowTask } from "../commands/lab.ts";
 

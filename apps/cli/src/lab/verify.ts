@@ -1,6 +1,6 @@
 import { labTypeProblems, runTrials, trialsOf } from "@lightcone/authoring/labs";
 import { formatProblem } from "@lightcone/authoring/course";
-import { isError } from "@lightcone/lessons";
+import { isError } from "@lightcone/mdx";
 import type { LabContext } from "./context.ts";
 import type { VerifyLab } from "../commands/lab.ts";
 

@@ -12,8 +12,8 @@ import {
   labNames,
   textsOf,
   type Course,
-} from "@lightcone/lessons";
-import { textCopier } from "@lightcone/lessons/load";
+} from "@lightcone/mdx";
+import { textCopier } from "@lightcone/mdx/load";
 import type { CourseContext } from "../context.ts";
 import { withLab } from "./new-lab.ts";
 import { isSame, withLesson } from "./new-lesson.ts";

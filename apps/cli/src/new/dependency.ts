@@ -4,7 +4,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
+import { removeAfterExit } from "@lightcone/mdx/remove-after-exit";
 import { root } from "../folders.ts";
 import type { Installation } from "../installation.ts";
 
@@ -21,7 +21,7 @@ export async function dependencyOn(
     return { specifier: source, files: [[".npmrc", "allow-git=root\n"]] };
   const path = source.replace(/^file:/, "");
   const isTarball = existsSync(path) && statSync(path).isFile();
-  if (!isTarball && existsSync(join(folder, "packages/cli/src")))
+  if (!isTarball && existsSync(join(folder, "apps/cli/src")))
     return {
       specifier: `file:${folder}`,
       files: [],

@@ -1,4 +1,4 @@
-import { toKebabCase } from "@lightcone/lessons";
+import { toKebabCase } from "@lightcone/mdx";
 import anyAscii from "any-ascii";
 
 /** A permanent name in kebab-case for a title: "Größe & Zeit" becomes `grosse-zeit`. Empty if the title has no Latin letter. */

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { findRenamedLesson, isIncluded, textsOf } from "@lightcone/lessons";
+import { findRenamedLesson, isIncluded, textsOf } from "@lightcone/mdx";
 import { openCourseAt } from "@lightcone/authoring/load";
 import { formatProblem } from "@lightcone/authoring/course";
 import type { CourseContext } from "../context.ts";

@@ -3,7 +3,7 @@ import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { formatJson, formatProblem } from "@lightcone/authoring/course";
 import { openCourseAt } from "@lightcone/authoring/load";
-import { labNames } from "@lightcone/lessons";
+import { labNames } from "@lightcone/mdx";
 import type { CourseContext } from "../context.ts";
 import { nameFrom, needsLetters } from "./names.ts";
 import { isSame } from "./new-lesson.ts";

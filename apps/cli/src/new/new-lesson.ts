@@ -1,6 +1,6 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { findRenamedLesson } from "@lightcone/lessons";
+import { findRenamedLesson } from "@lightcone/mdx";
 import { isDeepStrictEqual } from "node:util";
 import { formatJson, formatProblem } from "@lightcone/authoring/course";
 import { openCourseAt } from "@lightcone/authoring/load";

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { dirname } from "node:path";
 import { threadId } from "node:worker_threads";
 import type { FailingSeeds, SeedMemory } from "@lightcone/checkers/judge";
-import { decodeUnicode } from "@lightcone/lessons/encodings";
+import { decodeUnicode } from "@lightcone/mdx/encodings";
 import { Mistake } from "@lightcone/simulation";
 import { isRecord } from "@lightcone/simulation/parts";
 

@@ -1,9 +1,9 @@
 import { entryOf, reportText, workloadNames } from "@lightcone/histories/examine";
 import { deep } from "@lightcone/config/covered";
 import { describe, expect, test } from "vitest";
-import { degenerate } from "../test/fixtures/degenerate.mjs";
-import { judgedInProcess } from "../test/in-process.ts";
-import { tested } from "../test/programs.ts";
+import { degenerate } from "../../test/processes/fixtures/degenerate.mjs";
+import { judgedInProcess } from "../../test/processes/in-process.ts";
+import { tested } from "../../test/processes/programs.ts";
 import { resultText } from "./index.ts";
 
 const seeds = Array.from({ length: deep(1, 10) }, (_, i) => i + 1);

@@ -1,7 +1,7 @@
 import { workloadNames } from "@lightcone/histories/examine";
 import { deep } from "@lightcone/config/covered";
 import { describe, expect, test } from "vitest";
-import { neverMs, tested } from "../test/programs.ts";
+import { neverMs, tested } from "../../test/processes/programs.ts";
 import { resultEntry, resultPage, resultText } from "./index.ts";
 
 // The checkers test how each workload is judged. Here every case starts processes.

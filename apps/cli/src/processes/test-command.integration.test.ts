@@ -15,7 +15,7 @@ const bin = builtFile("lightcone");
 const program = (name: string) => [
   "--",
   process.execPath,
-  join(import.meta.dirname, "../../../processes/test/fixtures", name),
+  join(import.meta.dirname, "../../test/processes/fixtures", name),
 ];
 const read = (line: string) => requestOf(["test", ...line.split(" ")]);
 const patient = "test --node-count 1 --operations 80 --rate 10000 --seed 1 --timeout 600 --init-timeout 600";

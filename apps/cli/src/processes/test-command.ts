@@ -13,7 +13,7 @@ import {
   seriesText,
   titleOf,
   untestedIn,
-} from "@lightcone/processes";
+} from "./index.ts";
 import { startExaminer } from "../histories/examiner.ts";
 import { historyCommand } from "../commands/check-history.ts";
 import { progressLine } from "../histories/progress-line.ts";

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { printable } from "@lightcone/histories/examine";
-import { type Result, resultPage } from "@lightcone/processes";
+import { type Result, resultPage } from "./index.ts";
 import { explain } from "../histories/input.ts";
 import { whyNotWritable } from "../histories/outputs.ts";
 import type { TestCommand } from "../commands/test.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { readCourse } from "@lightcone/lessons";
-import { jsonSchemas } from "@lightcone/lessons/editor";
+import { readCourse } from "@lightcone/mdx";
+import { jsonSchemas } from "@lightcone/mdx/editor";
 import { expect, test } from "vitest";
 import { courseExample, coursePage, coursePageFile } from "./course-page.ts";
 

@@ -1,7 +1,7 @@
 /** The manual's reference of `course.json`. It has the types, defaults and descriptions that editors get. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { courseKeys, type JsonSchema, type SchemaKey } from "@lightcone/lessons/editor";
+import { courseKeys, type JsonSchema, type SchemaKey } from "@lightcone/mdx/editor";
 import { root } from "../folders.ts";
 
 export const coursePageFile = join(root, "docs/course-json.md");

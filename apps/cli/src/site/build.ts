@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import path, { relative, resolve, sep } from "node:path";
-import type { LessonIR } from "@lightcone/lessons";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { LessonIR } from "@lightcone/mdx";
+import type { CourseList } from "@lightcone/mdx/load";
 import type { BuildCommand } from "../commands/build.ts";
 import { modulesForSite, recordingsForSite } from "@lightcone/authoring/check";
 import type { CourseContext } from "../context.ts";

@@ -1,6 +1,6 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { decodeUnicode } from "@lightcone/lessons/encodings";
+import { decodeUnicode } from "@lightcone/mdx/encodings";
 import type { MergeCommand } from "../commands/merge.ts";
 import { addPart, type Group, problemsOf } from "./collect-parts.ts";
 import { prepareSummary, summaryNameOf } from "./output.ts";

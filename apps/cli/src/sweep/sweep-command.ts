@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
+import { removeAfterExit } from "@lightcone/mdx/remove-after-exit";
 import { merge, type Summary, summaryFromJson } from "@lightcone/simulation";
 import { emptySummary } from "@lightcone/simulation/parts";
 import { startPool } from "@lightcone/authoring/threads";

@@ -1,15 +1,15 @@
 import { examine, type ExamineOptions } from "@lightcone/histories/examine";
-import { Client } from "../src/clients/client.ts";
-import { History } from "../src/clients/history.ts";
-import type { Cluster } from "../src/cluster/cluster.ts";
-import type { Node } from "../src/cluster/node.ts";
-import { readMessage } from "../src/cluster/wire.ts";
-import { Context } from "../src/context.ts";
-import type { Body, Message } from "../src/message.ts";
-import { randomOf } from "../src/random.ts";
-import type { Settings } from "../src/settings.ts";
-import type { Call } from "../src/workloads/workload.ts";
-import { workloads } from "../src/workloads/workloads.ts";
+import { Client } from "../../src/processes/clients/client.ts";
+import { History } from "../../src/processes/clients/history.ts";
+import type { Cluster } from "../../src/processes/cluster/cluster.ts";
+import type { Node } from "../../src/processes/cluster/node.ts";
+import { readMessage } from "../../src/processes/cluster/wire.ts";
+import { Context } from "../../src/processes/context.ts";
+import type { Body, Message } from "../../src/processes/message.ts";
+import { randomOf } from "../../src/processes/random.ts";
+import type { Settings } from "../../src/processes/settings.ts";
+import type { Call } from "../../src/processes/workloads/workload.ts";
+import { workloads } from "../../src/processes/workloads/workloads.ts";
 import { handlersOf } from "./fixtures/handlers.mjs";
 import { settingsOf, caller } from "./programs.ts";
 

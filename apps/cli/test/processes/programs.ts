@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { examine } from "@lightcone/histories/examine";
-import type { Caller } from "../src/context.ts";
-import { type Result, resultOf, runTest } from "../src/index.ts";
-import type { Settings } from "../src/settings.ts";
+import type { Caller } from "../../src/processes/context.ts";
+import { type Result, resultOf, runTest } from "../../src/processes/index.ts";
+import type { Settings } from "../../src/processes/settings.ts";
 
 export const caller: Caller = {
   cwd: join(import.meta.dirname, "fixtures"),

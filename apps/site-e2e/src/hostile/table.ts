@@ -22,7 +22,7 @@ export const table: Readonly<Record<string, readonly Hostile[]>> = {
 export { bombs };
 
 /**
- * The defenses that only the whole site has. Each one names the cell in the table that always tests it. The tests of `runtime` and
+ * The defenses that only the whole site has. Each one names the cell in the table that always tests it. The tests of `cells` and
  * `sandbox` cover the others without the site.
  */
 const defenses: Readonly<Record<string, string>> = {

@@ -88,7 +88,7 @@ async function expectToPassCheck(lesson: Buffer, folder: string): Promise<void> 
     new URL("../../course/content/library.ts", import.meta.url),
     join(folder, "content/library.ts"),
   );
-  const command = fileURLToPath(new URL("../../../../packages/cli/bin/lightcone.mjs", import.meta.url));
+  const command = fileURLToPath(new URL("../../../cli/bin/lightcone.mjs", import.meta.url));
   for (const action of ["record", "check"]) {
     const { status, stdout, stderr } = spawnSync(process.execPath, [command, action], {
       cwd: folder,

@@ -1,4 +1,4 @@
-import { wholeManualId } from "@lightcone/lessons/manual";
+import { wholeManualId } from "@lightcone/mdx/manual";
 import { address } from "../../src/address.ts";
 import { summaryOf, titleOf } from "../../src/docs/entry-point.ts";
 import type { EntryPoint } from "@lightcone/site-builder/reference";

@@ -1,4 +1,4 @@
-import { listPublishedModules } from "@lightcone/lessons/load";
+import { listPublishedModules } from "@lightcone/mdx/load";
 import { course } from "../../src/content.ts";
 
 export const dynamic = "force-dynamic";

@@ -1,6 +1,6 @@
 import { TextLanguage } from "@lightcone/components/language";
 import "@lightcone/components/review.css";
-import { writtenProblemsOf } from "@lightcone/lessons";
+import { writtenProblemsOf } from "@lightcone/mdx";
 import "katex/dist/katex.min.css";
 import { address } from "../../src/address.ts";
 import { course } from "../../src/content.ts";

@@ -1,7 +1,7 @@
 import { assignmentMessages, siteMessages } from "@lightcone/base";
 import { messagesOf, type Translated } from "@lightcone/components/messages";
-import { tasksOf, type Assignment, type Lab, type LessonIR, type Week, type Work } from "@lightcone/lessons";
-import { workIn } from "@lightcone/lessons/work-in";
+import { tasksOf, type Assignment, type Lab, type LessonIR, type Week, type Work } from "@lightcone/mdx";
+import { workIn } from "@lightcone/mdx/work-in";
 import { notFound } from "next/navigation";
 import type { ReactNode } from "react";
 import { address } from "../../src/address.ts";

@@ -1,4 +1,4 @@
-import { sumPoints, tasksOf, type Assignment, type Task } from "@lightcone/lessons";
+import { sumPoints, tasksOf, type Assignment, type Task } from "@lightcone/mdx";
 import type { ReadCourse } from "../content.ts";
 
 export const tasksIn = (assignment: Assignment, { opening, parts, labs, translation }: ReadCourse): Task[] =>

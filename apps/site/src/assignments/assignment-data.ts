@@ -7,7 +7,7 @@ import {
   type Assignment,
   type LessonIR,
   type Task,
-} from "@lightcone/lessons";
+} from "@lightcone/mdx";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { labTitle } from "../labs/lab-title.ts";

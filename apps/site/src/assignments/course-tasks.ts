@@ -1,5 +1,5 @@
 import type { CourseTasks } from "@lightcone/components/assignment";
-import { toLabSlug, type LessonIR } from "@lightcone/lessons";
+import { toLabSlug, type LessonIR } from "@lightcone/mdx";
 import type { ReadCourse } from "../content.ts";
 import { formerSlugs } from "../moved.tsx";
 import { tasksIn } from "./assigned.ts";

@@ -1,6 +1,6 @@
 import { assignmentMessages } from "@lightcone/base";
-import type { Assignment, Lab, LabStage } from "@lightcone/lessons";
-import { labHtml, taskHtml } from "@lightcone/lessons/compile";
+import type { Assignment, Lab, LabStage } from "@lightcone/mdx";
+import { labHtml, taskHtml } from "@lightcone/mdx/compile";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { labTitle } from "../labs/lab-title.ts";

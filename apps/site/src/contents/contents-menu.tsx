@@ -1,7 +1,7 @@
 "use client";
 import { navigationMessages } from "@lightcone/base";
 import { useMessages } from "@lightcone/components/language";
-import type { Heading } from "@lightcone/lessons";
+import type { Heading } from "@lightcone/mdx";
 import { useEffect, useRef, type MouseEvent, type ReactNode } from "react";
 import { inLanguage } from "../language.ts";
 import { useIsCovered } from "./use-is-covered.ts";

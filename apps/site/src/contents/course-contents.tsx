@@ -3,7 +3,7 @@ import { navigationMessages } from "@lightcone/base";
 import { useMessages } from "@lightcone/components/language";
 import { SectionProgress } from "@lightcone/components";
 import { useSavedWork, type Work } from "@lightcone/components/returning";
-import type { Heading } from "@lightcone/lessons";
+import type { Heading } from "@lightcone/mdx";
 import { inLanguage } from "../language.ts";
 import { usePlan } from "../plans/use-plan.ts";
 import { solvedIn } from "../returning/place.ts";

@@ -1,4 +1,4 @@
-import type { Heading } from "@lightcone/lessons";
+import type { Heading } from "@lightcone/mdx";
 import { useEffect, useState } from "react";
 
 /** The id of the current section: the last one whose heading is in the upper third of the window or above. */

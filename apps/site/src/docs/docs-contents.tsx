@@ -1,5 +1,5 @@
 "use client";
-import type { Heading } from "@lightcone/lessons";
+import type { Heading } from "@lightcone/mdx";
 import { ContentsMenu, ContentsPart, Sections } from "../contents/contents-menu.tsx";
 import { useCurrentSection } from "../contents/use-current-section.ts";
 

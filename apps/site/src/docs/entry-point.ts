@@ -1,6 +1,6 @@
 /** The page of an entry point. Its items are HTML texts, because thousands of elements would slow down every export. */
-import type { Heading } from "@lightcone/lessons";
-import { markdownHtml } from "@lightcone/lessons/compile";
+import type { Heading } from "@lightcone/mdx";
+import { markdownHtml } from "@lightcone/mdx/compile";
 import { address } from "../address.ts";
 import { cellsOf } from "./examples.ts";
 import type { EntryPoint, Item, Member } from "@lightcone/site-builder/reference";

@@ -1,4 +1,4 @@
-import type { Guide } from "@lightcone/lessons/manual";
+import type { Guide } from "@lightcone/mdx/manual";
 
 type GuideGroup = {
   /** Its anchor in `/docs/`. */

@@ -1,4 +1,4 @@
-import type { Guide } from "@lightcone/lessons/manual";
+import type { Guide } from "@lightcone/mdx/manual";
 import { builtInData, course } from "../content.ts";
 import { LessonText } from "../lesson-text.tsx";
 import { formerGuides } from "./moved.ts";

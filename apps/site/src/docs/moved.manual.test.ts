@@ -1,4 +1,4 @@
-import { movedGuides, successorsOfGuide } from "@lightcone/lessons/moved-guides";
+import { movedGuides, successorsOfGuide } from "@lightcone/mdx/moved-guides";
 import { expect, test } from "vitest";
 import { formerGuides, guideTargets, movedGuide, movedGuidePages } from "./moved.ts";
 import { neededDocs } from "./needed.ts";

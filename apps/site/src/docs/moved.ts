@@ -1,6 +1,6 @@
 /** The old addresses of guides that were merged or split, and the edits that readers saved there. */
-import { guideAnchors, notebookSlug } from "@lightcone/lessons/manual";
-import { movedGuides, removedGuides, successorsOfGuide } from "@lightcone/lessons/moved-guides";
+import { guideAnchors, notebookSlug } from "@lightcone/mdx/manual";
+import { movedGuides, removedGuides, successorsOfGuide } from "@lightcone/mdx/moved-guides";
 import { address } from "../address.ts";
 import type { Move, Target } from "../moved-page.tsx";
 import { type Docs, docsPath } from "./sources.ts";

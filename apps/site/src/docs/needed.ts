@@ -1,5 +1,5 @@
-import { hasSecretRepair } from "@lightcone/lessons";
-import { successorsOfGuide } from "@lightcone/lessons/moved-guides";
+import { hasSecretRepair } from "@lightcone/mdx";
+import { successorsOfGuide } from "@lightcone/mdx/moved-guides";
 import type { ReadCourse } from "../content.ts";
 import { guideGroups } from "./groups.ts";
 

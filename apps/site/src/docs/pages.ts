@@ -1,4 +1,4 @@
-import type { Asset } from "@lightcone/lessons/load";
+import type { Asset } from "@lightcone/mdx/load";
 import { createHash } from "node:crypto";
 import { assetPath } from "../assets.ts";
 import { movedGuidePages } from "./moved.ts";

@@ -1,6 +1,6 @@
 import { TranslationProvider } from "@lightcone/components/language";
 import { Cell, Notebook } from "@lightcone/components";
-import { notebookSlug } from "@lightcone/lessons/manual";
+import { notebookSlug } from "@lightcone/mdx/manual";
 import { createElement, type ReactNode } from "react";
 import { generated } from "../generated.ts";
 import { exampleLimits } from "./examples.ts";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
-import { library, names as allNames } from "@lightcone/cell-library";
-import { declareGlobals, createNotebook, parseCell } from "@lightcone/notebook";
-import { executeChain } from "@lightcone/runtime";
+import { library, names as allNames } from "@lightcone/cells/library";
+import { declareGlobals, createNotebook, parseCell } from "@lightcone/cells";
+import { executeChain } from "@lightcone/cells/runtime";
 import { beforeAll, describe, expect, test } from "vitest";
 import { cellsOf, exampleLimits } from "./examples.ts";
 import { site } from "@lightcone/site-builder/folders";

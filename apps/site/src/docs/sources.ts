@@ -1,7 +1,7 @@
 /** Reads the texts of `/docs/`: the data of the API reference, and the guides. */
-import type { LessonReading } from "@lightcone/lessons";
-import { type Guide, openManual } from "@lightcone/lessons/manual";
-import { successorsOfGuide } from "@lightcone/lessons/moved-guides";
+import type { LessonReading } from "@lightcone/mdx";
+import { type Guide, openManual } from "@lightcone/mdx/manual";
+import { successorsOfGuide } from "@lightcone/mdx/moved-guides";
 import type { EntryPoint } from "@lightcone/site-builder/reference";
 import { readFile } from "node:fs/promises";
 import { setImmediate } from "node:timers/promises";

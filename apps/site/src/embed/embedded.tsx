@@ -1,11 +1,11 @@
 import { siteMessages } from "@lightcone/base";
 import { messagesOf } from "@lightcone/components/messages";
-import { forBrowser } from "@lightcone/lessons/catalog";
+import { forBrowser } from "@lightcone/mdx/catalog";
 import { Choice, Editors, Exercise, Notebook, SeedStepper, Slider, Toggle } from "@lightcone/components";
 import { EmbeddedCell, embedsOf, OpenInCourse, type EmbeddedLesson } from "@lightcone/components/embed";
-import { publishedSolution, type LessonIR, type LessonInput } from "@lightcone/lessons";
-import { cutCellsOf } from "@lightcone/lessons/successors";
-import { compileLesson, foldedImports } from "@lightcone/lessons/compile";
+import { publishedSolution, type LessonIR, type LessonInput } from "@lightcone/mdx";
+import { cutCellsOf } from "@lightcone/mdx/successors";
+import { compileLesson, foldedImports } from "@lightcone/mdx/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { ReactNode } from "react";
 import { address } from "../address.ts";

@@ -1,4 +1,4 @@
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { expect, test } from "vitest";
 import { embedAddresses, movedEmbeds } from "./pages.ts";
 

@@ -1,7 +1,7 @@
 /** Every cell and exercise of a lesson has an embed page. So has a cell that was cut, because other sites may still show it. */
 import { embedPath } from "@lightcone/components/embed/linking";
-import type { LessonIR } from "@lightcone/lessons";
-import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
+import type { LessonIR } from "@lightcone/mdx";
+import { cutCellsOf, replacedCellsOf } from "@lightcone/mdx/successors";
 import type { ReadCourse } from "../content.ts";
 
 type Lessons = Pick<ReadCourse, "parts" | "successors">;

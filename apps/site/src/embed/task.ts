@@ -1,4 +1,4 @@
-import type { LessonExercise, LessonIR, Position } from "@lightcone/lessons";
+import type { LessonExercise, LessonIR, Position } from "@lightcone/mdx";
 
 type Tree = NonNullable<LessonIR["tree"]>;
 type Node = Tree["children"][number];

@@ -2,7 +2,7 @@
 import { siteMessages } from "@lightcone/base";
 import { ErrorBoundary } from "@lightcone/components/error-boundary";
 import { messagesOf } from "@lightcone/components/messages";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import type { ReadCourse } from "../content.ts";
 import { onlyExtras } from "../extras.ts";
 import { NextStep } from "../plans/neighbors.tsx";

@@ -1,7 +1,7 @@
 import { siteMessages } from "@lightcone/base";
 import { ErrorBoundary } from "@lightcone/components/error-boundary";
 import { messagesOf } from "@lightcone/components/messages";
-import { neighbors, type LessonIR } from "@lightcone/lessons";
+import { neighbors, type LessonIR } from "@lightcone/mdx";
 import { recorded, type ReadCourse, type ReadPart } from "../content.ts";
 import { withoutExtras } from "../extras.ts";
 import { NextStep } from "../plans/neighbors.tsx";

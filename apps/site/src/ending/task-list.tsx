@@ -1,6 +1,6 @@
 import { siteMessages } from "@lightcone/base";
 import { messagesOf } from "@lightcone/components/messages";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { inLanguage } from "../language.ts";

@@ -1,6 +1,6 @@
 /** The games and exercises that the end of a lesson lists. */
 import type { CellResult } from "@lightcone/components";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 
 export type Task = {
   readonly kind: "game" | "exercise";

@@ -1,5 +1,5 @@
 /** The drawings that a part can name as its picture. Each shows one idea in an area of 240 × 120. */
-import type { PartPicture } from "@lightcone/lessons/load";
+import type { PartPicture } from "@lightcone/mdx/load";
 import type { ReactNode } from "react";
 
 type Point = readonly [x: number, y: number];

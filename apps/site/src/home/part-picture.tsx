@@ -1,4 +1,4 @@
-import type { PartPicture as Picture } from "@lightcone/lessons/load";
+import type { PartPicture as Picture } from "@lightcone/mdx/load";
 import { assetAddress } from "../assets.ts";
 import { drawings } from "./drawings.tsx";
 

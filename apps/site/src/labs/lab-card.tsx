@@ -1,7 +1,7 @@
 import { siteMessages } from "@lightcone/base";
 import { messagesOf } from "@lightcone/components/messages";
 import { Needs } from "@lightcone/components";
-import type { Lab } from "@lightcone/lessons";
+import type { Lab } from "@lightcone/mdx";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { inLanguage } from "../language.ts";

@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { translationFor } from "@lightcone/lessons/catalog";
-import { openCourse } from "@lightcone/lessons/load";
+import { translationFor } from "@lightcone/mdx/catalog";
+import { openCourse } from "@lightcone/mdx/load";
 import { expect, test } from "vitest";
 import { labData } from "./lab-data.ts";
 
-const lab = await openCourse(join(import.meta.dirname, "../../../../packages/cli/template")).lab("lab");
+const lab = await openCourse(join(import.meta.dirname, "../../../cli/template")).lab("lab");
 if (!lab.ok) throw new Error(JSON.stringify(lab.problems));
 
 test("the overview links to the assignments of the lab", async () => {

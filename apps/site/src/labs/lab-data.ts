@@ -1,7 +1,7 @@
 import { exerciseMessages, siteMessages, translator } from "@lightcone/base";
 import type { LabData } from "@lightcone/components/lab";
-import { outlineTests, ownerOf, type Lab } from "@lightcone/lessons";
-import { labHtml } from "@lightcone/lessons/compile";
+import { outlineTests, ownerOf, type Lab } from "@lightcone/mdx";
+import { labHtml } from "@lightcone/mdx/compile";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { creditMarkdown } from "../credit.ts";

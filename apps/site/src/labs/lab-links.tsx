@@ -1,6 +1,6 @@
 import { siteMessages } from "@lightcone/base";
 import { messagesOf, type Translated } from "@lightcone/components/messages";
-import type { Lab } from "@lightcone/lessons";
+import type { Lab } from "@lightcone/mdx";
 import type { ReactNode } from "react";
 import { address } from "../address.ts";
 import { inLanguage } from "../language.ts";

@@ -1,4 +1,4 @@
-import type { Bundle } from "@lightcone/lessons/load";
+import type { Bundle } from "@lightcone/mdx/load";
 
 const shared = globalThis as { lightconeBundles?: Map<string, Bundle["evaluate"]> };
 

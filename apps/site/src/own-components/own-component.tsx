@@ -1,7 +1,7 @@
 /** Shows a component of the course as a part of the page's own React tree, so that it can contain text, cells and other components. */
 import { loadModule, NotLoaded, onDemand, type OnDemand } from "@lightcone/components/loading";
 import type { OwnDrawingProps } from "@lightcone/components/own-drawing";
-import type { Bundle } from "@lightcone/lessons/load";
+import type { Bundle } from "@lightcone/mdx/load";
 import * as React from "react";
 import * as ReactDOM from "react-dom";
 import * as runtime from "react/jsx-runtime";

@@ -1,6 +1,6 @@
 import type { CellResult } from "@lightcone/components";
 import { type DataRead, shownData } from "@lightcone/components/drawn-data";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { assetAddress } from "../assets.ts";
 import { course, recorded } from "../content.ts";
 import { report } from "../report.ts";

@@ -1,6 +1,6 @@
 import { siteMessages } from "@lightcone/base";
 import { messagesOf } from "@lightcone/components/messages";
-import { neighbors } from "@lightcone/lessons";
+import { neighbors } from "@lightcone/mdx";
 import { address } from "../address.ts";
 import { Deadline } from "../assignments/deadline.tsx";
 import type { ReadCourse } from "../content.ts";

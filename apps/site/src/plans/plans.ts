@@ -1,7 +1,7 @@
 /** A plan is an order in which a reader can take the course: the syllabus or a path. */
 import { siteMessages, translator } from "@lightcone/base";
 import { createHash } from "node:crypto";
-import { toLabSlug, type Lab, type LessonIR, type Week } from "@lightcone/lessons";
+import { toLabSlug, type Lab, type LessonIR, type Week } from "@lightcone/mdx";
 import type { ReadCourse } from "../content.ts";
 import { assignmentPath, labPath, lessonPath, weekPath } from "../pages.ts";
 import { labTitle } from "../labs/lab-title.ts";

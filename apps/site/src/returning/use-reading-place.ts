@@ -1,5 +1,5 @@
 import { saveReading } from "@lightcone/components/returning";
-import type { Heading } from "@lightcone/lessons";
+import type { Heading } from "@lightcone/mdx";
 import { useEffect, useRef } from "react";
 import { textId } from "../text-id.ts";
 

@@ -1,6 +1,6 @@
 import { messagesOf } from "@lightcone/components/messages";
 import { siteMessages } from "@lightcone/base";
-import { writtenProblemsOf, type LessonIR } from "@lightcone/lessons";
+import { writtenProblemsOf, type LessonIR } from "@lightcone/mdx";
 import { Fragment } from "react";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";

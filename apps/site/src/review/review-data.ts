@@ -1,8 +1,8 @@
 /** The lessons as the Review page needs them. The texts of each lesson's questions are a file that the page loads on demand. */
 import type { ReviewFile, ReviewLesson } from "@lightcone/components/review";
-import { mentionsAsText, type LessonIR } from "@lightcone/lessons";
-import { keyPointsHtml, leadHtml, markdownHtml, paragraphsOf } from "@lightcone/lessons/compile";
-import { assetOf, type Asset } from "@lightcone/lessons/load";
+import { mentionsAsText, type LessonIR } from "@lightcone/mdx";
+import { keyPointsHtml, leadHtml, markdownHtml, paragraphsOf } from "@lightcone/mdx/compile";
+import { assetOf, type Asset } from "@lightcone/mdx/load";
 import { makeOptionKeys } from "@lightcone/components/option-keys";
 import { address } from "../address.ts";
 import { assetAddress } from "../assets.ts";

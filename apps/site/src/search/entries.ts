@@ -1,7 +1,7 @@
 import { siteMessages, translator, type Translation } from "@lightcone/base";
-import type { Lab, LessonIR, Week } from "@lightcone/lessons";
-import { paragraphsOf } from "@lightcone/lessons/compile";
-import type { Passage } from "@lightcone/lessons/load";
+import type { Lab, LessonIR, Week } from "@lightcone/mdx";
+import { paragraphsOf } from "@lightcone/mdx/compile";
+import type { Passage } from "@lightcone/mdx/load";
 import { address } from "../address.ts";
 import { formatDeadline } from "../assignments/deadline.tsx";
 import type { ReadCourse } from "../content.ts";

@@ -1,5 +1,5 @@
-import { passagesOf } from "@lightcone/lessons/load";
-import type { Guide } from "@lightcone/lessons/manual";
+import { passagesOf } from "@lightcone/mdx/load";
+import type { Guide } from "@lightcone/mdx/manual";
 import { address } from "../address.ts";
 import { summaryOf, titleOf } from "../docs/entry-point.ts";
 import { inGroups } from "../docs/groups.ts";

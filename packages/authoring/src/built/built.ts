@@ -6,11 +6,15 @@ export const isBuilt = !import.meta.filename.endsWith(".ts");
 
 let folder = isBuilt ? import.meta.dirname : undefined;
 
-/** The path of a built module, such as the first module of a thread. `packages/cli/build/entry-points.mjs` lists the names. */
+/** The path of a built module, such as the first module of a thread. `apps/cli/build/entry-points.mjs` lists the names. */
 export function builtFile(name: string): string {
-  folder ??= execFileSync(process.execPath, [join(import.meta.dirname, "../../../cli/build/build.mjs")], {
-    encoding: "utf8",
-  }).trim();
+  folder ??= execFileSync(
+    process.execPath,
+    [join(import.meta.dirname, "../../../../apps/cli/build/build.mjs")],
+    {
+      encoding: "utf8",
+    },
+  ).trim();
   return join(folder, `${name}.mjs`);
 }
 

@@ -3,13 +3,17 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
-import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
+import { removeAfterExit } from "@lightcone/mdx/remove-after-exit";
+import { adviseRenaming, isFormerName } from "@lightcone/cells/former-names";
 import { builtFile } from "./built.ts";
 import { loadBundler } from "./load-bundler.ts";
 
 /** The libraries and test modules of this repository import its packages. */
-const workspaceNames = { "@lightcone": "lightcone", "@lightcone/cell-library": "lightcone/library" };
+const workspaceNames = {
+  "@lightcone": "lightcone",
+  "@lightcone/cells/library": "lightcone/library",
+  "@lightcone/protocols/matrix": "lightcone/matrix",
+};
 
 let folder: string | undefined;
 

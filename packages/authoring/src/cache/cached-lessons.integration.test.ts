@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { createNotebook } from "@lightcone/notebook";
-import type { RunRequest } from "@lightcone/runtime";
+import { createNotebook } from "@lightcone/cells";
+import type { RunRequest } from "@lightcone/cells/runtime";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { execute } from "../execute/execute.ts";
 import { compileModule } from "../built/compile-module.ts";

@@ -1,6 +1,6 @@
 /** Words and warnings for the globals and methods whose errors async code has caught. */
-import { type LessonIR, lessonRunBy } from "@lightcone/lessons";
-import type { CellResult, CaughtName } from "@lightcone/runtime";
+import { type LessonIR, lessonRunBy } from "@lightcone/mdx";
+import type { CellResult, CaughtName } from "@lightcone/cells/runtime";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { inPiece } from "./in-cell.ts";
 

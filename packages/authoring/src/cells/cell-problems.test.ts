@@ -1,4 +1,4 @@
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { ping } from "@lightcone/protocols/ping";
 import { asynchronous, executionOf, simulate, systemModel } from "@lightcone/simulation";
 import { expect, test } from "vitest";

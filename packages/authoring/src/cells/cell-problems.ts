@@ -1,8 +1,8 @@
 import { readChart } from "@lightcone/diagrams";
-import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/lessons";
-import type { CellError, CellResult } from "@lightcone/runtime";
-import { toInputId, type Notebook, parseCell, maskComments } from "@lightcone/notebook";
-import { toPlace } from "@lightcone/notebook/patterns";
+import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/mdx";
+import type { CellError, CellResult } from "@lightcone/cells/runtime";
+import { toInputId, type Notebook, parseCell, maskComments } from "@lightcone/cells";
+import { toPlace } from "@lightcone/cells/patterns";
 import type { Execution } from "@lightcone/simulation";
 import { answerId } from "./answer-id.ts";
 import { placed } from "./finding.ts";

@@ -1,6 +1,6 @@
-import { type LessonIR, lessonRunBy, piecesOf } from "@lightcone/lessons";
-import { createNotebook, type Notebook } from "@lightcone/notebook";
-import type { RunRequest } from "@lightcone/runtime";
+import { type LessonIR, lessonRunBy, piecesOf } from "@lightcone/mdx";
+import { createNotebook, type Notebook } from "@lightcone/cells";
+import type { RunRequest } from "@lightcone/cells/runtime";
 
 /** The request that runs each cell after those that it needs. A scene runs the starter of the exercise that names it. */
 export function cellRequests(lesson: LessonIR, cells: Notebook): RunRequest[] {

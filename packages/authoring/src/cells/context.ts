@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { libraryFile } from "../course/course-files.ts";
 import type { ExecuteOptions, Runner } from "../execute/execute.ts";
 import { locateCompiled, type Locate } from "../course/locate.ts";

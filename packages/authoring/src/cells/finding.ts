@@ -1,7 +1,7 @@
-import type { LessonCell, LessonIR } from "@lightcone/lessons";
-import { maskCommentsAndLiterals, maskComments } from "@lightcone/notebook";
-import type { Setting } from "@lightcone/notebook/input-values";
-import { toPlace } from "@lightcone/notebook/patterns";
+import type { LessonCell, LessonIR } from "@lightcone/mdx";
+import { maskCommentsAndLiterals, maskComments } from "@lightcone/cells";
+import type { Setting } from "@lightcone/cells/input-values";
+import { toPlace } from "@lightcone/cells/patterns";
 import { inCell } from "./in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 

@@ -1,4 +1,4 @@
-import type { LessonCell, LessonIR } from "@lightcone/lessons";
+import type { LessonCell, LessonIR } from "@lightcone/mdx";
 import type { Problem } from "../course/problem.ts";
 
 export type Place = { readonly line: number; readonly column: number };

@@ -1,6 +1,6 @@
-import { maskCommentsAndLiterals, maskComments } from "@lightcone/notebook";
-import { toPlace } from "@lightcone/notebook/patterns";
-import type { CellResult } from "@lightcone/runtime";
+import { maskCommentsAndLiterals, maskComments } from "@lightcone/cells";
+import { toPlace } from "@lightcone/cells/patterns";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { readExecution } from "@lightcone/simulation";
 
 /** The data of the runs that a cell shows, alone or side by side. */

@@ -1,8 +1,8 @@
 /** The warnings that the runs of a lesson have about their code, such as a route that will never fit. */
-import type { LessonCell, LessonIR } from "@lightcone/lessons";
-import { maskComments } from "@lightcone/notebook";
-import { toPlace } from "@lightcone/notebook/patterns";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonCell, LessonIR } from "@lightcone/mdx";
+import { maskComments } from "@lightcone/cells";
+import { toPlace } from "@lightcone/cells/patterns";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Execution } from "@lightcone/simulation";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { inCell } from "./in-cell.ts";

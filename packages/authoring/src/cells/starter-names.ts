@@ -1,6 +1,6 @@
 /** The names that the code of an exercise gives to the cells. */
-import type { ExerciseSource, LessonExercise } from "@lightcone/lessons";
-import { parseCell } from "@lightcone/notebook";
+import type { ExerciseSource, LessonExercise } from "@lightcone/mdx";
+import { parseCell } from "@lightcone/cells";
 
 /** Advice for a cell that uses an unknown name, if a starter defines it. Cells get the names of the solution. */
 export function adviceOnStarterName(

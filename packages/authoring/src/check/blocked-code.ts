@@ -1,6 +1,6 @@
 /** Code that depends on a mistake is neither checked nor run, because its own messages would only repeat that mistake. */
-import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import { type Notebook, parseCell } from "@lightcone/notebook";
+import type { LessonExercise, LessonIR } from "@lightcone/mdx";
+import { type Notebook, parseCell } from "@lightcone/cells";
 import { variantsOf } from "../exercises/answer-problem.ts";
 import { importsAny } from "../execute/with-modules.ts";
 

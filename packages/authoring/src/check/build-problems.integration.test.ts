@@ -2,7 +2,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { loadWhole, openCourse, readRecording } from "@lightcone/lessons/load";
+import { loadWhole, openCourse, readRecording } from "@lightcone/mdx/load";
 import { expect, onTestFinished, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 import { formatProblem } from "../course/problem.ts";

@@ -1,7 +1,7 @@
 /** One mistake in a scene spoils all later stages of its check, so only the earliest stage with a problem is reported. */
 import { groupBy } from "@lightcone/base";
-import { isError, type LessonIR } from "@lightcone/lessons";
-import type { CellResult } from "@lightcone/runtime";
+import { isError, type LessonIR } from "@lightcone/mdx";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { asError, type Problem, type Stage, stages } from "../course/problem.ts";
 import { likelyCause } from "../games/likely-cause.ts";
 

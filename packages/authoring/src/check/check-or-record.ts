@@ -1,6 +1,6 @@
 import { counted, groupBy } from "@lightcone/base";
-import { type CourseLesson, textsOf } from "@lightcone/lessons";
-import { readablePart, readingProblems } from "@lightcone/lessons/load";
+import { type CourseLesson, textsOf } from "@lightcone/mdx";
+import { readablePart, readingProblems } from "@lightcone/mdx/load";
 import type { CommandContext, LessonCommand } from "../command/arguments.ts";
 import { hasClaims } from "../course/course-files.ts";
 import type { OpenContext } from "../cells/context.ts";

@@ -1,7 +1,7 @@
 import { shownData } from "@lightcone/diagrams/shown-data";
-import type { LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Problem } from "../course/problem.ts";
 
 /** Tries the components and sentences that read cells with the results of these cells. */

@@ -1,5 +1,5 @@
 /** The examples in "Managing a course" bring the lessons that they list, and no others. */
-import { textsOf } from "@lightcone/lessons";
+import { textsOf } from "@lightcone/mdx";
 import { expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 import { courseWith } from "../../test/course-with.ts";

@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { labNames, successorsIn, type Course, type LessonReading } from "@lightcone/lessons";
-import { loadWhole, openCourse, type ParseMemory } from "@lightcone/lessons/load";
+import { labNames, successorsIn, type Course, type LessonReading } from "@lightcone/mdx";
+import { loadWhole, openCourse, type ParseMemory } from "@lightcone/mdx/load";
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";

@@ -1,6 +1,6 @@
-import { isError, isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
-import { readablePart, readingProblems } from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import { isError, isIncluded, type CourseLesson, type LessonIR } from "@lightcone/mdx";
+import { readablePart, readingProblems } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { isOwnCourse } from "../course/own-course.ts";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import { driftOf } from "../recordings/drift.ts";

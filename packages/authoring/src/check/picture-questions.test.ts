@@ -14,7 +14,7 @@ import {
   readExecution,
   readForkAnswer,
 } from "@lightcone/diagrams/executions";
-import { wrapOutput } from "@lightcone/notebook";
+import { wrapOutput } from "@lightcone/cells";
 import {
   type CellSource,
   executeChain,
@@ -22,13 +22,13 @@ import {
   openWarmRealm,
   type RunRequest,
   type WarmRealm,
-} from "@lightcone/runtime";
+} from "@lightcone/cells/runtime";
 import fc from "fast-check";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 
 const { library } = (await import(
-  /* @vite-ignore */ join(import.meta.dirname, "../../../cell-library/src/library.ts")
+  /* @vite-ignore */ join(import.meta.dirname, "../../../cells/src/library/library.ts")
 )) as { readonly library: Required<Library> };
 await library.load(["lightcone/simulation", "lightcone/protocols/ping"]);
 

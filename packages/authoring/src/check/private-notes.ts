@@ -1,6 +1,6 @@
 /** Checks a lecturer's private notes, which the published lesson lacks. */
-import { isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
-import { openCourse, readablePart, readingProblems, type CourseReader } from "@lightcone/lessons/load";
+import { isIncluded, type CourseLesson, type LessonIR } from "@lightcone/mdx";
+import { openCourse, readablePart, readingProblems, type CourseReader } from "@lightcone/mdx/load";
 import { formatProblem, type Problem } from "../course/problem.ts";
 import { course as builtIn } from "../course/folders.ts";
 

@@ -1,6 +1,6 @@
 /** Prints the verdicts of `check` and `record`. */
 import { counted, groupBy, plural } from "@lightcone/base";
-import { isError } from "@lightcone/lessons";
+import { isError } from "@lightcone/mdx";
 import { formatProblem, placeAndMessage, type Problem } from "../course/problem.ts";
 import type { RunSummary } from "./summary.ts";
 

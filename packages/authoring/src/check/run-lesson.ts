@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
-import { isError, type LessonIR } from "@lightcone/lessons";
-import { createNotebook, type Notebook } from "@lightcone/notebook";
-import type { CellResult } from "@lightcone/runtime";
+import { isError, type LessonIR } from "@lightcone/mdx";
+import { createNotebook, type Notebook } from "@lightcone/cells";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { libraryFile } from "../course/course-files.ts";
 import { drillTypeProblems, firstVariants, surveyProblems } from "../drills/check-drills.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";

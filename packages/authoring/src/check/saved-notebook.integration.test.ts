@@ -1,7 +1,7 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { looseBlocks, writeNotebook } from "@lightcone/lessons/notebook";
+import { looseBlocks, writeNotebook } from "@lightcone/mdx/notebook";
 import { expect, onTestFinished, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 

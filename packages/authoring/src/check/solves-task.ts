@@ -1,4 +1,4 @@
-import type { Lab, LessonExercise, LessonIR } from "@lightcone/lessons";
+import type { Lab, LessonExercise, LessonIR } from "@lightcone/mdx";
 import { executeOptions } from "../cells/context.ts";
 import type { GradingContext } from "../command/command.ts";
 import { execute } from "../execute/execute.ts";

@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { successorsIn, tasksOf, textsOf } from "@lightcone/lessons";
-import { loadWhole } from "@lightcone/lessons/load";
+import { successorsIn, tasksOf, textsOf } from "@lightcone/mdx";
+import { loadWhole } from "@lightcone/mdx/load";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { releasedLessons, valueOf } from "../../test/releases/history.ts";

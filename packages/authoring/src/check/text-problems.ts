@@ -1,5 +1,5 @@
-import type { Course, CourseLesson, LessonIR } from "@lightcone/lessons";
-import { nameProblems, readingProblems, type References, withChanges } from "@lightcone/lessons/load";
+import type { Course, CourseLesson, LessonIR } from "@lightcone/mdx";
+import { nameProblems, readingProblems, type References, withChanges } from "@lightcone/mdx/load";
 import { hasClaims } from "../course/course-files.ts";
 import { locateCompiled } from "../course/locate.ts";
 import type { Problem } from "../course/problem.ts";

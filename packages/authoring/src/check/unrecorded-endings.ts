@@ -1,7 +1,7 @@
 /** A game is recorded without moves, so an edit can change its endings without changing any recorded output. */
-import type { LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { thisRelease } from "../compare/release.ts";
 import { gamesIn } from "../games/game.ts";
 import { checksumProblems } from "../publish/checksum.ts";

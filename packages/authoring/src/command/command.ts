@@ -1,5 +1,5 @@
 /** What the commands `grade`, `gradescope` and `exam` share. */
-import type { CourseReader, Loaded } from "@lightcone/lessons/load";
+import type { CourseReader, Loaded } from "@lightcone/mdx/load";
 import type { ResultCache } from "../cache/result-cache.ts";
 import type { CommandContext } from "./arguments.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";

@@ -1,4 +1,4 @@
-import type { CellResult, Output } from "@lightcone/runtime";
+import type { CellResult, Output } from "@lightcone/cells/runtime";
 import { describe, expect, test } from "vitest";
 import { differenceFrom } from "./compare-results.ts";
 import { thisRelease } from "./release.ts";

@@ -1,7 +1,7 @@
 /** Compares a recorded result with the current one. It never interprets a sentence. */
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@lightcone/base";
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { haveFactsChanged } from "./facts.ts";
 import { thisRelease } from "./release.ts";
 

@@ -3,7 +3,7 @@
  * and the numbers and booleans outside of sentences. So the library can reword any text, and add any field.
  */
 import { isRecord } from "@lightcone/base";
-import type { CellResult, Output } from "@lightcone/runtime";
+import type { CellResult, Output } from "@lightcone/cells/runtime";
 import { readPrinted } from "./printed-value.ts";
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,7 +1,13 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
-import { formatFailure } from "@lightcone/notebook/code-failure";
-import { parseTestId } from "@lightcone/notebook/exercises";
-import { type CellError, type CellResult, executeChain, type Host, type Library } from "@lightcone/runtime";
+import { formatFailure } from "@lightcone/cells/code-failure";
+import { parseTestId } from "@lightcone/cells/exercises";
+import {
+  type CellError,
+  type CellResult,
+  executeChain,
+  type Host,
+  type Library,
+} from "@lightcone/cells/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
 import "./newer-methods.ts";
 import { webGlobals } from "./web-globals.ts";

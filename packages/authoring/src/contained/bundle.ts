@@ -1,7 +1,7 @@
 /** A contained process may read no file, so it gets all its code as text. */
 import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Library } from "@lightcone/runtime";
+import type { Library } from "@lightcone/cells/runtime";
 import { build, type BuildOptions } from "esbuild";
 import { builtFile, builtModule } from "../built/built.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";

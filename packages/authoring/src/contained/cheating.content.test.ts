@@ -1,8 +1,8 @@
 /** Wrong answers that try to pass by other means, and right ones that must not suffer from the defenses. */
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
-import { loadWhole, openCourse } from "@lightcone/lessons/load";
-import { createStageRequest } from "@lightcone/notebook/labs";
+import { loadWhole, openCourse } from "@lightcone/mdx/load";
+import { createStageRequest } from "@lightcone/cells/labs";
 import { expect, test } from "vitest";
 import { builtFile } from "../built/built.ts";
 import { findExercise } from "../exercises/find-exercise.ts";

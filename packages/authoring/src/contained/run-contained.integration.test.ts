@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { toTestId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/cells/exercises";
 import { afterAll, expect, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
 import { openBundles } from "./bundle.ts";
@@ -101,7 +101,7 @@ test("a library's own file and a graded answer import from the root", { tags: "d
   const path = join(folder, "library.ts");
   writeFileSync(
     path,
-    `export { library } from "@lightcone/cell-library"; export { crash } from "lightcone";`,
+    `export { library } from "@lightcone/cells/library"; export { crash } from "lightcone";`,
   );
   const compiled = compileModule(path);
   expect((await import(compiled)).crash("A", { atMs: 1 })).toMatchObject({ node: "A" });
@@ -137,7 +137,7 @@ test(
   { tags: "deep" },
   async () => {
     const path = join(folder, "services.ts");
-    writeFileSync(path, 'export { library } from "@lightcone/cell-library";');
+    writeFileSync(path, 'export { library } from "@lightcone/cells/library";');
     const answer = `async function ask() {
     await new Promise((resolve) => setTimeout(resolve, 5));
     const response = await fetch(new URL("/7?x=1", "http://b"), { headers: new Headers({ id: crypto.randomUUID() }) });

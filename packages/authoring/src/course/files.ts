@@ -1,5 +1,5 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { decodeLossily } from "@lightcone/lessons/encodings";
+import { decodeLossily } from "@lightcone/mdx/encodings";
 
 /** The text of a file; null if there is no such file. */
 export async function readIfPresent(path: string): Promise<string | null> {

@@ -1,6 +1,6 @@
 import { relative, sep } from "node:path";
-import type { LessonReading } from "@lightcone/lessons";
-import { openCourse, type CourseReader, type ParseMemory } from "@lightcone/lessons/load";
+import type { LessonReading } from "@lightcone/mdx";
+import { openCourse, type CourseReader, type ParseMemory } from "@lightcone/mdx/load";
 import { courseFolder } from "./course-files.ts";
 import { course as builtIn } from "./folders.ts";
 import type { ResultCache } from "../cache/result-cache.ts";

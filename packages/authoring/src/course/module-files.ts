@@ -1,8 +1,8 @@
 /** The files of a course's own modules. Cells import `modules/ring.ts` as `course/ring`. */
 import { readdirSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
-import type { CourseReader } from "@lightcone/lessons/load";
-import { coursePrefix } from "@lightcone/notebook/module-names";
+import type { CourseReader } from "@lightcone/mdx/load";
+import { coursePrefix } from "@lightcone/cells/module-names";
 
 export const modulesFolder = "modules";
 

@@ -1,5 +1,5 @@
 import { groupBy } from "@lightcone/base";
-import { isError, type LessonProblem } from "@lightcone/lessons";
+import { isError, type LessonProblem } from "@lightcone/mdx";
 
 /**
  * The stages of a scene's check, each of which relies on the earlier ones: the names that its exercise defines, its code, the

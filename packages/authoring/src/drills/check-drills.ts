@@ -2,9 +2,9 @@
 import { dirname } from "node:path";
 import type { Drill } from "@lightcone/checkers/drill";
 import { type DrillAnswer, drillCell, drillRequest, readDrillResult } from "@lightcone/diagrams/drill";
-import type { LessonDrill, LessonIR } from "@lightcone/lessons";
-import { createNotebook } from "@lightcone/notebook";
-import type { CellError, CellResult } from "@lightcone/runtime";
+import type { LessonDrill, LessonIR } from "@lightcone/mdx";
+import { createNotebook } from "@lightcone/cells";
+import type { CellError, CellResult } from "@lightcone/cells/runtime";
 import type { OpenContext } from "../cells/context.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";

@@ -1,5 +1,5 @@
 import { type DrillAnswer, drillRequest, type DrillResult, readDrillResult } from "@lightcone/diagrams/drill";
-import type { LessonDrill } from "@lightcone/lessons";
+import type { LessonDrill } from "@lightcone/mdx";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 
 type Drill = Pick<LessonDrill, "id" | "source" | "translation">;

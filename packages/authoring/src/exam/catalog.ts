@@ -12,8 +12,8 @@ import {
   type LessonDrill,
   type LessonIR,
   type LessonQuestion,
-} from "@lightcone/lessons";
-import { decodeText, type CourseReader } from "@lightcone/lessons/load";
+} from "@lightcone/mdx";
+import { decodeText, type CourseReader } from "@lightcone/mdx/load";
 import { Refusal } from "../command/refusal.ts";
 import { loaded } from "../command/command.ts";
 import { seedNameOf } from "./seed-name.ts";

@@ -1,4 +1,4 @@
-import { markdownHtml } from "@lightcone/lessons/markdown-html";
+import { markdownHtml } from "@lightcone/mdx/markdown-html";
 import { expect, test } from "vitest";
 import { codeOf, randomSeed } from "./codes.ts";
 

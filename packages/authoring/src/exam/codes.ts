@@ -1,6 +1,6 @@
 /** A code shows whether a sheet and a key belong together. Printed sheets have it, so no upgrade may change it. */
 import { createHash, randomBytes } from "node:crypto";
-import { hashText } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/cells/exercises";
 import type { Printed } from "./answer-space.ts";
 import { contentOf } from "./content.ts";
 

@@ -1,6 +1,6 @@
 /** The order of a quiz's options on each sheet. */
 import { fixedShuffle } from "@lightcone/base";
-import type { LessonQuestion } from "@lightcone/lessons";
+import type { LessonQuestion } from "@lightcone/mdx";
 
 const mostDraws = 80;
 

@@ -1,5 +1,5 @@
 import { isSketch, type DrillVariant } from "@lightcone/diagrams/drill";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { executeOptions } from "../cells/context.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { formatProblem } from "../course/problem.ts";

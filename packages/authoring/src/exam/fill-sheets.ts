@@ -1,7 +1,7 @@
 /** Gives each sheet its variant of each question. A seed must give the same ones in every release. */
 import { createHmac } from "node:crypto";
 import { lastPracticeSeed } from "@lightcone/diagrams/drill";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { CourseReader } from "@lightcone/mdx/load";
 import type { ExamCommand } from "../command/arguments.ts";
 import { Refusal } from "../command/refusal.ts";
 import type { Printed } from "./answer-space.ts";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { escapeHtml, examMessages } from "@lightcone/base";
-import type { Course } from "@lightcone/lessons";
-import { sumPoints } from "@lightcone/notebook/exercises";
+import type { Course } from "@lightcone/mdx";
+import { sumPoints } from "@lightcone/cells/exercises";
 import { builtFile } from "../built/built.ts";
 import type { ExamCommand } from "../command/arguments.ts";
 import { blankHtml, type Printed } from "./answer-space.ts";

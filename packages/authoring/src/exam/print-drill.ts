@@ -6,7 +6,7 @@ import {
   isSketch,
   keyIn,
 } from "@lightcone/diagrams/drill";
-import { readLabel } from "@lightcone/lessons/labels";
+import { readLabel } from "@lightcone/mdx/labels";
 import { Refusal } from "../command/refusal.ts";
 import { blankHtml, markedHtml, optionsHtml, type Printed } from "./answer-space.ts";
 import { pictureHtml } from "./pictures.ts";

@@ -2,9 +2,9 @@
 import { readFile } from "node:fs/promises";
 import { extname, resolve } from "node:path";
 import { escapeHtml } from "@lightcone/base";
-import { mentionsAsText } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import { markdownHtml } from "@lightcone/lessons/markdown-html";
+import { mentionsAsText } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import { markdownHtml } from "@lightcone/mdx/markdown-html";
 import { Refusal } from "../command/refusal.ts";
 import { loaded } from "../command/command.ts";
 import { blankHtml, linesHtml, markedHtml, optionsHtml, type Printed } from "./answer-space.ts";

@@ -1,5 +1,5 @@
 /** The name from which the variants of a question are drawn. A split of one of our lessons must not change an earlier exam. */
-import { findLesson, ownerOf, type Course } from "@lightcone/lessons";
+import { findLesson, ownerOf, type Course } from "@lightcone/mdx";
 
 /** Release 1.2.0 knew these splits, and drew a moved question from its present name. Never add to this list. */
 const splitsBefore130 = new Map([

@@ -1,5 +1,5 @@
 import { groupBy, listed } from "@lightcone/base";
-import { examSeedFile, type CourseReader } from "@lightcone/lessons/load";
+import { examSeedFile, type CourseReader } from "@lightcone/mdx/load";
 import type { CommandContext, ExamCommand } from "../command/arguments.ts";
 import { openCourseAt } from "../course/load.ts";
 import { refuse, loaded } from "../command/command.ts";

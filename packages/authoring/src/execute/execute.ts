@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { describeCellFailure } from "@lightcone/notebook/code-failure";
+import { describeCellFailure } from "@lightcone/cells/code-failure";
 import {
   type CellError,
   type CellResult,
@@ -8,7 +8,7 @@ import {
   type LongLoop,
   type RunRequest,
   type WorkerPool,
-} from "@lightcone/runtime";
+} from "@lightcone/cells/runtime";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { withModules, type CourseModules } from "./with-modules.ts";
 import { openPatience, Stall } from "./patience.ts";

@@ -1,6 +1,6 @@
 import { runInThisContext } from "node:vm";
-import { opponentModule } from "@lightcone/notebook/module-names";
-import type { Library, Script } from "@lightcone/runtime";
+import { opponentModule } from "@lightcone/cells/module-names";
+import type { Library, Script } from "@lightcone/cells/runtime";
 import { mayUse, type FullRequest } from "./with-modules.ts";
 
 /** The modules of the library whose names occur in a request. A thread loads only these, so that it starts quickly. */

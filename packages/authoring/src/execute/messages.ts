@@ -1,4 +1,4 @@
-import type { Answer, Attempt, LongLoop, Part, Round } from "@lightcone/runtime";
+import type { Answer, Attempt, LongLoop, Part, Round } from "@lightcone/cells/runtime";
 import type { FullRequest } from "./with-modules.ts";
 
 /** A chain to run in a thread. `answers` are the results of divided work, and the run ends at the first work without one. */

@@ -1,4 +1,4 @@
-import { openWarmRealm, type Host, type Library, type WarmRealm } from "@lightcone/runtime";
+import { openWarmRealm, type Host, type Library, type WarmRealm } from "@lightcone/cells/runtime";
 import type { FullRequest } from "./with-modules.ts";
 import { entryPointsFor, withScripts } from "./load-entry-points.ts";
 

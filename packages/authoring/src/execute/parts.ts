@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import type { MessagePort } from "node:worker_threads";
-import { reachWork, type Answer, type Library } from "@lightcone/runtime";
+import { reachWork, type Answer, type Library } from "@lightcone/cells/runtime";
 import { summaryToJson, type Summary } from "@lightcone/simulation";
 import type { FullRequest } from "./with-modules.ts";
 import type { FromHelper, ToHelper } from "./messages.ts";

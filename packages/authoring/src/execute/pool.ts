@@ -1,5 +1,5 @@
 import { MessageChannel } from "node:worker_threads";
-import type { Answer, PoolWorker, Part, RunRequest } from "@lightcone/runtime";
+import type { Answer, PoolWorker, Part, RunRequest } from "@lightcone/cells/runtime";
 import Tinypool from "tinypool";
 import { builtFile } from "../built/built.ts";
 import type { Help, SweepTask } from "./parts.ts";

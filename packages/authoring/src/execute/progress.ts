@@ -1,4 +1,4 @@
-import type { Host, LongLoop } from "@lightcone/runtime";
+import type { Host, LongLoop } from "@lightcone/cells/runtime";
 
 /** The least time between two messages about progress. A timeout counts from the last message. */
 const progressMs = 100;

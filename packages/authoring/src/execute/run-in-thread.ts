@@ -1,5 +1,5 @@
 import { Worker } from "node:worker_threads";
-import type { Attempt, LongLoop } from "@lightcone/runtime";
+import type { Attempt, LongLoop } from "@lightcone/cells/runtime";
 import { builtFile } from "../built/built.ts";
 import { mostMegabytes } from "./limits.ts";
 import type { FromThread, ToThread } from "./messages.ts";

@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers";
 import { pathToFileURL } from "node:url";
 import { parentPort, workerData } from "node:worker_threads";
-import { attemptChain, inspect, type CellResult, type Library } from "@lightcone/runtime";
+import { attemptChain, inspect, type CellResult, type Library } from "@lightcone/cells/runtime";
 import { loadLazyGlobals } from "./lazy-globals.ts";
 import type { FromThread, ToThread } from "./messages.ts";
 import { openHost } from "./open-host.ts";

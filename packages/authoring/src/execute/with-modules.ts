@@ -1,5 +1,5 @@
-import { mayImport } from "@lightcone/notebook/module-names";
-import type { RunRequest } from "@lightcone/runtime";
+import { mayImport } from "@lightcone/cells/module-names";
+import type { RunRequest } from "@lightcone/cells/runtime";
 
 /** The code of a `Script` of the runtime, and the scripts and the modules of Lightcone that it imports. */
 export type ModuleScript = { readonly code: string; readonly needs: readonly string[] };

@@ -1,7 +1,7 @@
 /** The surviving mutants that an author has read and found right. Each line of the file begins with the id of one. */
 import { posix } from "node:path";
-import type { LessonExercise } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { LessonExercise } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { sha256 } from "../cache/result-cache.ts";
 import { readIfPresent } from "../course/files.ts";
 import { loadCompiler } from "../types/load-compiler.ts";

@@ -1,7 +1,7 @@
 /** The author's answers to an exercise, and the verdicts that they must get. */
-import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/lessons";
-import { findFeedback } from "@lightcone/notebook/exercises";
-import type { CellResult } from "@lightcone/runtime";
+import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/mdx";
+import { findFeedback } from "@lightcone/cells/exercises";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Problem } from "../course/problem.ts";
 import { complaintsOf, judgmentIn } from "./judgment.ts";
 import { refutationProblem, unrefutedAnswer, unrefutedStarter } from "./scene-verdicts.ts";

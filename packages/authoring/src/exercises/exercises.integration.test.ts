@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Receipt2 } from "@lightcone/notebook/exercises";
+import type { Receipt2 } from "@lightcone/cells/exercises";
 import { courseIn } from "../../test/course-in.ts";
 import { receiptFor } from "../../test/receipt-for.ts";
 import { thisRelease } from "../compare/release.ts";

@@ -1,4 +1,4 @@
-import type { LessonExercise } from "@lightcone/lessons";
+import type { LessonExercise } from "@lightcone/mdx";
 
 /**
  * The exercise with its final test in place of the page's test; null if it has none. Each test has a run and a budget of its own, so

@@ -4,8 +4,8 @@ import {
   type CourseLesson,
   type LessonExercise,
   type LessonIR,
-} from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+} from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { formatProblem, type Problem } from "../course/problem.ts";
 
 export type FoundExercise = { readonly lesson: LessonIR; readonly exercise: LessonExercise };

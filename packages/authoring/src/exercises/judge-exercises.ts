@@ -1,6 +1,6 @@
-import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import { listReasons, toTestId } from "@lightcone/notebook/exercises";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonExercise, LessonIR } from "@lightcone/mdx";
+import { listReasons, toTestId } from "@lightcone/cells/exercises";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
 import { type Problem, type Stage } from "../course/problem.ts";

@@ -1,6 +1,6 @@
-import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
-import { createAnswerNotebook, createAnswerRequest, type Notebook } from "@lightcone/notebook";
-import type { RunRequest } from "@lightcone/runtime";
+import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/mdx";
+import { createAnswerNotebook, createAnswerRequest, type Notebook } from "@lightcone/cells";
+import type { RunRequest } from "@lightcone/cells/runtime";
 
 export { piecesOf };
 

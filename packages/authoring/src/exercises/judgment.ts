@@ -1,5 +1,5 @@
 import type { Finding, Judgment } from "@lightcone/checkers/judge";
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 
 /** The judgment of a test; null if it returned none. A judgment that the answer shows does not count. */
 export function judgmentIn({ outputs, error }: Pick<CellResult, "outputs" | "error">): Judgment | null {

@@ -1,5 +1,5 @@
-import type { ExerciseSource, LessonExercise } from "@lightcone/lessons";
-import { parseCell } from "@lightcone/notebook";
+import type { ExerciseSource, LessonExercise } from "@lightcone/mdx";
+import { parseCell } from "@lightcone/cells";
 import { valuesDefinedBy } from "../cells/starter-names.ts";
 import type { Problem } from "../course/problem.ts";
 

@@ -1,7 +1,7 @@
 /** Requests and calls for which a node of a scene has no route. */
 import { isRecord } from "@lightcone/base";
-import type { LessonCell, LessonIR } from "@lightcone/lessons";
-import { parseCell, maskComments } from "@lightcone/notebook";
+import type { LessonCell, LessonIR } from "@lightcone/mdx";
+import { parseCell, maskComments } from "@lightcone/cells";
 import type { Execution } from "@lightcone/simulation";
 import type { Problem } from "../course/problem.ts";
 

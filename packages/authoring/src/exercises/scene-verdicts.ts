@@ -1,6 +1,6 @@
 /** The problems with the verdicts of a scene on the answers that must pass it, and on its starter. */
 import type { Judgment } from "@lightcone/checkers/judge";
-import type { LessonExercise, LessonIR } from "@lightcone/lessons";
+import type { LessonExercise, LessonIR } from "@lightcone/mdx";
 import type { Execution } from "@lightcone/simulation";
 import { placed } from "../cells/finding.ts";
 import type { Problem } from "../course/problem.ts";

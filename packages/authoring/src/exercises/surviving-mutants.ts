@@ -1,5 +1,5 @@
-import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { LessonExercise, LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { execute, type ExecuteOptions, type Runner } from "../execute/execute.ts";
 import { loadCompiler } from "../types/load-compiler.ts";
 import { acceptedFileBeside, idOf, readAccepted, type AcceptedMutant } from "./accepted-mutants.ts";

@@ -1,7 +1,7 @@
 /** Where the problems of an exercise's test are reported. */
-import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import { toTestId } from "@lightcone/notebook/exercises";
-import type { CellError } from "@lightcone/runtime";
+import type { LessonExercise, LessonIR } from "@lightcone/mdx";
+import { toTestId } from "@lightcone/cells/exercises";
+import type { CellError } from "@lightcone/cells/runtime";
 import type { Problem } from "../course/problem.ts";
 
 /** False while the exercise has its final test in place of the page's. */

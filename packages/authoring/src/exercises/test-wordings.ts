@@ -1,4 +1,4 @@
-import { hashText } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/cells/exercises";
 import { loadCompiler } from "../types/load-compiler.ts";
 import { tokensIn } from "./tokens.ts";
 

@@ -1,7 +1,7 @@
 /** Asks the opponent about the scene of an exercise while it runs one of the author's answers. */
-import { type LessonExercise, type LessonIR, piecesOf } from "@lightcone/lessons";
-import { createNotebook } from "@lightcone/notebook";
-import type { CellResult } from "@lightcone/runtime";
+import { type LessonExercise, type LessonIR, piecesOf } from "@lightcone/mdx";
+import { createNotebook } from "@lightcone/cells";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
 import { type Finding, placed } from "../cells/finding.ts";

@@ -1,4 +1,4 @@
-import { isError } from "@lightcone/lessons";
+import { isError } from "@lightcone/mdx";
 import { afterAll, expect, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { courseWith } from "../../test/course-with.ts";

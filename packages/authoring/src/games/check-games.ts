@@ -1,7 +1,7 @@
 /** Checks the scenes of a lesson whose cells have run. `record` does this only to explain a failure, so it never blocks a recording. */
-import { type LessonIR } from "@lightcone/lessons";
-import { toInputId, createNotebook } from "@lightcone/notebook";
-import type { CellResult } from "@lightcone/runtime";
+import { type LessonIR } from "@lightcone/mdx";
+import { toInputId, createNotebook } from "@lightcone/cells";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { failedOptionsIn } from "../cells/cell-problems.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";

@@ -1,11 +1,11 @@
 /** Replays the stored repairs of a lesson. Right ones must survive, and the opponent must refute wrong ones. */
 import { dirname } from "node:path";
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { type ExerciseSource, type LessonIR, piecesOf } from "@lightcone/lessons";
-import type { LessonRepair } from "@lightcone/lessons/repair";
-import { createNotebook } from "@lightcone/notebook";
-import { findRuleEdit } from "@lightcone/notebook/game-rules";
-import type { CellResult } from "@lightcone/runtime";
+import { type ExerciseSource, type LessonIR, piecesOf } from "@lightcone/mdx";
+import type { LessonRepair } from "@lightcone/mdx/repair";
+import { createNotebook } from "@lightcone/cells";
+import { findRuleEdit } from "@lightcone/cells/game-rules";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
 import type { Problem } from "../course/problem.ts";

@@ -1,8 +1,8 @@
 /** Finds the games among a cell's outputs, and asks their runs questions in the threads of the cells. */
 import type { Review, ReviewQuestion } from "@lightcone/opponent";
-import type { LessonInput } from "@lightcone/lessons";
-import type { Setting } from "@lightcone/notebook/input-values";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import type { LessonInput } from "@lightcone/mdx";
+import type { Setting } from "@lightcone/cells/input-values";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import type { Execution } from "@lightcone/simulation";
 import type { StoredGoal, StoredMove } from "@lightcone/simulation/parts";
 import { drawnRuns } from "../cells/lost-captions.ts";

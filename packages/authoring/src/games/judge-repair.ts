@@ -7,7 +7,7 @@ import {
   type GameSearchResult,
   searchGame,
 } from "@lightcone/opponent/client";
-import { applySolution, listSettings } from "@lightcone/notebook/input-values";
+import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";
 import { ask, type Game } from "./game.ts";

@@ -1,6 +1,6 @@
 /** Facts about a scene that are no mistakes in themselves, but that explain why its check has failed. */
-import { didYouMean, type LessonCell, type LessonIR } from "@lightcone/lessons";
-import type { CellResult } from "@lightcone/runtime";
+import { didYouMean, type LessonCell, type LessonIR } from "@lightcone/mdx";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { type Execution, readExecution } from "@lightcone/simulation";
 import { placed } from "../cells/finding.ts";
 import { inPiece } from "../cells/in-cell.ts";

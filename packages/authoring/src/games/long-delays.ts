@@ -1,6 +1,6 @@
 /** Advises `longestDelayMs` to the author of an exercise whose scene allows only short delays. */
 import type { LongDelaysQuestion, LongDelaysTrial } from "@lightcone/opponent";
-import { isIncluded } from "@lightcone/lessons";
+import { isIncluded } from "@lightcone/mdx";
 import type { Problem } from "../course/problem.ts";
 import { askWithAnswer, inScene, type Scene } from "./ask-with-answer.ts";
 

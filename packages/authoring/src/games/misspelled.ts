@@ -1,6 +1,6 @@
 /** States and queries of services have no types, so the compiler misses a typo in the name of a node, a field or a parameter. */
 import { isRecord } from "@lightcone/base";
-import { didYouMean } from "@lightcone/lessons";
+import { didYouMean } from "@lightcone/mdx";
 import type { Execution } from "@lightcone/simulation";
 import type ts from "typescript";
 import type { Place } from "../cells/in-cell.ts";

@@ -1,7 +1,7 @@
 /** Finds the names in a game that lead nowhere, and the buttons that never work. */
 import { counted, listed } from "@lightcone/base";
-import { didYouMean, type LessonInput, type LessonIR } from "@lightcone/lessons";
-import type { InputValue } from "@lightcone/notebook";
+import { didYouMean, type LessonInput, type LessonIR } from "@lightcone/mdx";
+import type { InputValue } from "@lightcone/cells";
 import type { Finding } from "../cells/finding.ts";
 import type { Game, Trial } from "./game.ts";
 

@@ -2,7 +2,7 @@
 import { counted, groupBy } from "@lightcone/base";
 import type { AttackQuestion } from "@lightcone/opponent/client";
 import type { Attack, Review, ReviewQuestion } from "@lightcone/opponent";
-import { type Setting, listSettings } from "@lightcone/notebook/input-values";
+import { type Setting, listSettings } from "@lightcone/cells/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { type Finding, playText } from "../cells/finding.ts";
 import { ask, faultKindsOf, type Game, type Trial } from "./game.ts";

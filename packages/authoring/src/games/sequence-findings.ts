@@ -1,5 +1,5 @@
 import { sizeOf, stagingOf, stillWidths } from "@lightcone/diagrams/scene";
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { readExecution } from "@lightcone/simulation";
 import type { Finding } from "../cells/finding.ts";
 import { drawnRuns } from "../cells/lost-captions.ts";

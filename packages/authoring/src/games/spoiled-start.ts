@@ -1,6 +1,6 @@
 /** Explains a game whose checks already fail without a move. */
-import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/lessons";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/mdx";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import { type Execution, readExecution } from "@lightcone/simulation";
 import { inCell, inPiece } from "../cells/in-cell.ts";
 import { drawnRuns } from "../cells/lost-captions.ts";

@@ -1,6 +1,6 @@
 /** Everything that the instructor should look at before the marks go out. */
 import { groupBy } from "@lightcone/base";
-import type { Assignment } from "@lightcone/lessons";
+import type { Assignment } from "@lightcone/mdx";
 import { signsOfCopying } from "./copying.ts";
 import type { Corrections } from "./corrections/read.ts";
 import { csvOf } from "./csv.ts";

@@ -1,8 +1,8 @@
 /** Signs that a student has copied. None is a proof: a short answer has few natural forms. */
 import { createHash } from "node:crypto";
 import { groupBy } from "@lightcone/base";
-import { normalizeSource } from "@lightcone/notebook";
-import { normalizeName } from "@lightcone/notebook/exercises";
+import { normalizeSource } from "@lightcone/cells";
+import { normalizeName } from "@lightcone/cells/exercises";
 import type { Identities } from "./identities.ts";
 import { nameOf, ownAnswer, takesCode, type Answer } from "./judge-answers.ts";
 import type { Attempt, GradedClass } from "./judge-class.ts";

@@ -1,8 +1,8 @@
 /** What a student may read about an answer: the public checks in full, and of the hidden ones only whether they pass. */
 import { judgmentText } from "@lightcone/checkers/judge";
 import { type Finding, findingOfAnswer, readFinding, readThrown } from "@lightcone/diagrams/findings";
-import { labAnswer, scoreAnswer, tallyChecks } from "@lightcone/notebook/exercises";
-import { locateHandler } from "@lightcone/notebook/patterns";
+import { labAnswer, scoreAnswer, tallyChecks } from "@lightcone/cells/exercises";
+import { locateHandler } from "@lightcone/cells/patterns";
 import type { TestResult } from "../contained/run-bundled.ts";
 import type { JudgedTry } from "./drills/judge-drill.ts";
 import { doubtLines, drillSummary, tryLine } from "./drills/words.ts";

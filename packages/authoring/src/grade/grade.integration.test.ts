@@ -2,7 +2,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { Receipt2 } from "@lightcone/notebook/exercises";
+import type { Receipt2 } from "@lightcone/cells/exercises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import recorded from "../../test/fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
 import { courseIn } from "../../test/course-in.ts";

@@ -1,5 +1,5 @@
-import { textsOf, type LessonIR } from "@lightcone/lessons";
-import { listPublishedModules, readablePart, type CourseReader } from "@lightcone/lessons/load";
+import { textsOf, type LessonIR } from "@lightcone/mdx";
+import { listPublishedModules, readablePart, type CourseReader } from "@lightcone/mdx/load";
 import { loaded } from "../command/command.ts";
 import { moduleFilesOf } from "../course/module-files.ts";
 import { compileModules } from "../modules/module-types.ts";

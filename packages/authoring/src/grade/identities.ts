@@ -1,6 +1,6 @@
 /** Finds the students who worked together, and checks whether a typed name belongs to the sender of a file. */
 import { groupBy } from "@lightcone/base";
-import { normalizeName } from "@lightcone/notebook/exercises";
+import { normalizeName } from "@lightcone/cells/exercises";
 import { isSameName, isSimilarName, wordsOf } from "./drills/names.ts";
 import type { Attempt, Student } from "./judge-class.ts";
 import type { Mark } from "./marks.ts";

@@ -2,7 +2,7 @@
 import { readFile, realpath, stat } from "node:fs/promises";
 import { dirname, extname, resolve, sep } from "node:path";
 import { groupBy } from "@lightcone/base";
-import type { Assignment, Course } from "@lightcone/lessons";
+import type { Assignment, Course } from "@lightcone/mdx";
 import type { GradeCommand } from "../command/arguments.ts";
 import { correctionsPath } from "./corrections/read.ts";
 import { readGradebook, type Gradebook } from "./gradebook/gradebook.ts";

@@ -1,6 +1,6 @@
 /** Runs the tests of exercises and labs on answers, and gives them points. `grade`, `receipt` and the autograder all use it. */
-import { exerciseTest, publishedCode, type Lab } from "@lightcone/lessons";
-import { planJudging, type JudgingPlan } from "@lightcone/notebook";
+import { exerciseTest, publishedCode, type Lab } from "@lightcone/mdx";
+import { planJudging, type JudgingPlan } from "@lightcone/cells";
 import {
   scoreDrill,
   countSolvedVariants,
@@ -9,8 +9,8 @@ import {
   scoreAnswer,
   type Receipt,
   type ReceiptAnswer,
-} from "@lightcone/notebook/exercises";
-import { createStageRequest } from "@lightcone/notebook/labs";
+} from "@lightcone/cells/exercises";
+import { createStageRequest } from "@lightcone/cells/labs";
 import type { TestRequest, TestResult } from "../contained/run-bundled.ts";
 import { withFinalTest } from "../exercises/final-test.ts";
 import type { FoundExercise } from "../exercises/find-exercise.ts";

@@ -1,13 +1,13 @@
 /** Judges the files of a class, and sorts the results by student. */
 import { groupBy } from "@lightcone/base";
-import type { Assignment } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { Assignment } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
 import {
   sumPoints,
   type Receipt,
   type AssignmentReceipt,
   type ReceiptAnswer,
-} from "@lightcone/notebook/exercises";
+} from "@lightcone/cells/exercises";
 import type { Enrolled, Gradebook } from "./gradebook/gradebook.ts";
 import { matchRows, restoreName } from "./gradebook/match.ts";
 import {

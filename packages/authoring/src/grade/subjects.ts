@@ -1,9 +1,9 @@
 /** Finds in a course the exercises, labs and drills to grade, and prepares them. */
 import { join } from "node:path";
 import { groupBy } from "@lightcone/base";
-import { didYouMean, findLesson, type Assignment, type Course } from "@lightcone/lessons";
-import { loadTasks, type CourseReader } from "@lightcone/lessons/load";
-import { parseLabSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { didYouMean, findLesson, type Assignment, type Course } from "@lightcone/mdx";
+import { loadTasks, type CourseReader } from "@lightcone/mdx/load";
+import { parseLabSlug, type ReceiptAnswer } from "@lightcone/cells/exercises";
 import { openBundles } from "../contained/bundle.ts";
 import { runContained } from "../contained/run-contained.ts";
 import { libraryFile } from "../course/course-files.ts";

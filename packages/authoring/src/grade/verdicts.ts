@@ -5,7 +5,7 @@ import {
   toLabSlug,
   countPassedStages,
   countSolvedVariants,
-} from "@lightcone/notebook/exercises";
+} from "@lightcone/cells/exercises";
 import type { TestResult } from "../contained/run-bundled.ts";
 import { complaintsOf } from "../exercises/judgment.ts";
 import { changesSince, type Changes } from "./receipts/receipt-changes.ts";

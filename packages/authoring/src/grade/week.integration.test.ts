@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { defineDrill, field } from "@lightcone/checkers/drill";
-import { deriveAssignedSeed } from "@lightcone/notebook/exercises";
+import { deriveAssignedSeed } from "@lightcone/cells/exercises";
 import { parse } from "csv-parse/sync";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { drillSource, openDrillCourse } from "../../test/drill-course.ts";

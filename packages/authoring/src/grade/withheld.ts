@@ -1,6 +1,6 @@
 /** Why nobody but the instructor can give a student's mark. */
 import { groupBy } from "@lightcone/base";
-import { scoreDrill } from "@lightcone/notebook/exercises";
+import { scoreDrill } from "@lightcone/cells/exercises";
 import { isUndecided, type UndecidedCause } from "./drills/judge-drill.ts";
 import { pointsOf, type Judged, type Subject } from "./judge-answers.ts";
 import type { Student } from "./judge-class.ts";

@@ -2,7 +2,7 @@
 import { mkdir, readdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import type { Translation } from "@lightcone/base";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { TextReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { executeOptions } from "../cells/context.ts";
 import type { CommandContext } from "../command/arguments.ts";

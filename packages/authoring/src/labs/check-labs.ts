@@ -1,4 +1,4 @@
-import { isIncluded, type Course, type Lab } from "@lightcone/lessons";
+import { isIncluded, type Course, type Lab } from "@lightcone/mdx";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import type { GradingContext } from "../command/command.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";

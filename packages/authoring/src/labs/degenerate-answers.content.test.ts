@@ -1,5 +1,5 @@
 /** Answers that do next to nothing must fail the new checks of every stage of our labs, without help from earlier stages. */
-import { openCourse } from "@lightcone/lessons/load";
+import { openCourse } from "@lightcone/mdx/load";
 import { afterAll, describe, expect, test } from "vitest";
 import { course as builtIn } from "../course/folders.ts";
 import { locateCompiled } from "../course/locate.ts";

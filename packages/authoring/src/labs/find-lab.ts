@@ -1,5 +1,5 @@
-import { didYouMean, labNames, type Lab } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+import { didYouMean, labNames, type Lab } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { formatProblem } from "../course/problem.ts";
 
 /** The lab with this name in the first of the courses that has one, or an error message. */

@@ -1,9 +1,9 @@
 import { posix, sep } from "node:path";
-import type { Lab } from "@lightcone/lessons";
-import { missingAnnotations, untypedProtocols } from "@lightcone/lessons/lenient-types";
-import { declareWebNames } from "@lightcone/notebook";
-import { labAnswer, listSuppliedFiles } from "@lightcone/notebook/exercises";
-import { listImpliedImports } from "@lightcone/notebook/implied-imports";
+import type { Lab } from "@lightcone/mdx";
+import { missingAnnotations, untypedProtocols } from "@lightcone/mdx/lenient-types";
+import { declareWebNames } from "@lightcone/cells";
+import { labAnswer, listSuppliedFiles } from "@lightcone/cells/exercises";
+import { listImpliedImports } from "@lightcone/cells/implied-imports";
 import { cachedTypes } from "../types/cached-types.ts";
 import type { GradingContext } from "../command/command.ts";
 import { loadCompiler } from "../types/load-compiler.ts";

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { openCourse } from "@lightcone/lessons/load";
+import { openCourse } from "@lightcone/mdx/load";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { locateCompiled } from "../course/locate.ts";
 import { course as builtIn } from "../course/folders.ts";

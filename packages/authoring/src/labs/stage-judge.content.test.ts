@@ -1,12 +1,12 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { openCourse } from "@lightcone/lessons/load";
+import { openCourse } from "@lightcone/mdx/load";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { locateCompiled } from "../course/locate.ts";
 import { openStageJudge } from "./stage-judge.ts";
 
-const course = openCourse(join(import.meta.dirname, "../../../cli/template"));
+const course = openCourse(join(import.meta.dirname, "../../../../apps/cli/template"));
 const { value: lab } = await course.lab("lab");
 const context = { course, locate: locateCompiled, stallSeconds: 600 };
 const standard = await openStageJudge(lab, context, { isIsolated: true });
@@ -60,7 +60,7 @@ async function judgeWithFile(path: string, text: string) {
 }
 
 const judgeWithLibrary = (code: string) =>
-  judgeWithFile("library.ts", `${code}\nexport { library } from "@lightcone/cell-library";`);
+  judgeWithFile("library.ts", `${code}\nexport { library } from "@lightcone/cells/library";`);
 
 test.each(['new TextDecoder("utf-16le").decode(Uint8Array.of(97, 0))', 'new URL("http://a/").host'])(
   "a module of the course can use %s",

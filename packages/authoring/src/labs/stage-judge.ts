@@ -1,10 +1,10 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import type { Judgment } from "@lightcone/checkers/judge";
-import type { Lab, LabStage } from "@lightcone/lessons";
-import type { SeedChoice } from "@lightcone/notebook/exercises";
-import { createStageRequest, type OwnFiles } from "@lightcone/notebook/labs";
-import { compileChain, type CellError, type CaughtName } from "@lightcone/runtime";
+import type { Lab, LabStage } from "@lightcone/mdx";
+import type { SeedChoice } from "@lightcone/cells/exercises";
+import { createStageRequest, type OwnFiles } from "@lightcone/cells/labs";
+import { compileChain, type CellError, type CaughtName } from "@lightcone/cells/runtime";
 import { openRealmScripts } from "../contained/bundle.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { Runner } from "../execute/execute.ts";

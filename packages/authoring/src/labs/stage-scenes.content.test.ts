@@ -2,8 +2,8 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isError } from "@lightcone/lessons";
-import { openCourse } from "@lightcone/lessons/load";
+import { isError } from "@lightcone/mdx";
+import { openCourse } from "@lightcone/mdx/load";
 import { afterAll, expect, test } from "vitest";
 import { locateCompiled } from "../course/locate.ts";
 import { course as builtIn } from "../course/folders.ts";

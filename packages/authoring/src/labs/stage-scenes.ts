@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Execution } from "@lightcone/diagrams/executions";
-import type { Lab, LabStage } from "@lightcone/lessons";
+import type { Lab, LabStage } from "@lightcone/mdx";
 import { thisRelease } from "../compare/release.ts";
 import { writeIfChanged } from "../course/files.ts";
 import { formatJson } from "../course/format-json.ts";

@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers";
 import { pathToFileURL } from "node:url";
 import { type Context, constants, createContext, runInContext, Script } from "node:vm";
 import { parentPort, workerData } from "node:worker_threads";
-import type { CellResult, Library } from "@lightcone/runtime";
+import type { CellResult, Library } from "@lightcone/cells/runtime";
 import type { Outside } from "../contained/answer-realm.ts";
 import { loadLazyGlobals } from "../execute/lazy-globals.ts";
 import type { FromThread, ToThread } from "../execute/messages.ts";
@@ -48,7 +48,7 @@ function judgeInNewRealm(realmScript: string): Judge | null {
 async function judgeInThisRealm(request: FullRequest): Promise<void> {
   isSpoiled = true;
   loadLazyGlobals();
-  const { executeChain } = await import("@lightcone/runtime");
+  const { executeChain } = await import("@lightcone/cells/runtime");
   const { loadEntryPoints } = await import("../execute/load-entry-points.ts");
   const loaded = (await import(pathToFileURL(workerData as string).href)) as { library: Library };
   const library = await loadEntryPoints(loaded.library, request);

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
 import { expect, test } from "vitest";
-import { readModule } from "@lightcone/notebook/labs";
-import { transpile } from "@lightcone/runtime";
+import { readModule } from "@lightcone/cells/labs";
+import { transpile } from "@lightcone/cells/runtime";
 
 const labs = join(import.meta.dirname, "../../../../content/labs");
 

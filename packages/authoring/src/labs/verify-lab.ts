@@ -1,7 +1,7 @@
 /** Tests the checks of a lab: they must accept its solutions, and reject its starter and its bugs at the right stage. */
 import { plural } from "@lightcone/base";
-import { plantedBugs, type Lab, type LabStage } from "@lightcone/lessons";
-import type { SeedChoice } from "@lightcone/notebook/exercises";
+import { plantedBugs, type Lab, type LabStage } from "@lightcone/mdx";
+import type { SeedChoice } from "@lightcone/cells/exercises";
 import { untestedProblem } from "../exercises/untested-problem.ts";
 import type { GradingContext } from "../command/command.ts";
 import { modulesOf } from "../modules/course-modules.ts";

@@ -1,5 +1,5 @@
-import type { Entry } from "@lightcone/matrix";
-import { entryAt, type Place } from "@lightcone/matrix/compute";
+import type { Entry } from "@lightcone/protocols/matrix";
+import { entryAt, type Place } from "@lightcone/protocols/matrix/compute";
 
 /** The number of random attacks, and the most states to explore. */
 const effort = { seeds: 60, states: 50_000 };

@@ -1,5 +1,5 @@
-import { type Entry, failures, matrix, type Table, tableOf, tableOne } from "@lightcone/matrix";
-import { places } from "@lightcone/matrix/compute";
+import { type Entry, failures, matrix, type Table, tableOf, tableOne } from "@lightcone/protocols/matrix";
+import { places } from "@lightcone/protocols/matrix/compute";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
@@ -8,7 +8,7 @@ import Tinypool from "tinypool";
 import { builtFile } from "../built/built.ts";
 import type { MatrixCommand } from "../command/arguments.ts";
 
-const file = "packages/matrix/src/recorded/matrix.json";
+const file = "packages/protocols/matrix/recorded/matrix.json";
 
 /**
  * Prints which agreement protocol works in which system model. With `isRecord`, computes the matrix again on all cores and records

@@ -1,7 +1,7 @@
 /** Lets `check` go on with the sound modules of a course. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, parse, resolve } from "node:path";
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { CourseReader } from "@lightcone/mdx/load";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { checkModules, type ModuleOptions } from "./check-modules.ts";
 import { restrictModules } from "./course-modules.ts";

@@ -1,8 +1,8 @@
 /** Bundles a course's modules with their packages. Node and the sandbox run the same resulting scripts. */
 import { basename, resolve } from "node:path";
 import { build, transform, type BuildFailure, type BuildOptions } from "esbuild";
-import type { Loaded } from "@lightcone/lessons/load";
-import { coursePrefix } from "@lightcone/notebook/module-names";
+import type { Loaded } from "@lightcone/mdx/load";
+import { coursePrefix } from "@lightcone/cells/module-names";
 import { isOurs } from "../types/import-advice.ts";
 import { problemsOfFailure } from "./bundle-problems.ts";
 import type { CourseModules, ModuleScript } from "../execute/with-modules.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import type { CourseReader, Loaded } from "@lightcone/lessons/load";
-import { formatFailure } from "@lightcone/notebook/code-failure";
+import type { CourseReader, Loaded } from "@lightcone/mdx/load";
+import { formatFailure } from "@lightcone/cells/code-failure";
 import { libraryFile } from "../course/course-files.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";

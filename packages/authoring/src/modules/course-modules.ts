@@ -1,4 +1,4 @@
-import type { CourseReader, Loaded } from "@lightcone/lessons/load";
+import type { CourseReader, Loaded } from "@lightcone/mdx/load";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { formatProblem } from "../course/problem.ts";
 import { type ModuleFiles, moduleFilesOf } from "../course/module-files.ts";

@@ -3,7 +3,7 @@
  * simulated ones, which the course's own files must therefore import.
  */
 import { transform } from "esbuild";
-import { servicesModule } from "@lightcone/notebook";
+import { servicesModule } from "@lightcone/cells";
 
 const names = ["crypto", "performance"];
 

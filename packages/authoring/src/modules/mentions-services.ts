@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { usesServices } from "@lightcone/notebook";
+import { usesServices } from "@lightcone/cells";
 import type { ModuleFiles } from "../course/module-files.ts";
 import { readSource } from "../types/type-program.ts";
 

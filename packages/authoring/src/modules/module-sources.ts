@@ -4,8 +4,8 @@
  */
 import { posix, relative, sep } from "node:path";
 import type ts from "typescript";
-import { courseSources, isCourseModule, packageTypes } from "@lightcone/notebook/module-names";
-import { findNeededSourceModules, rootModule } from "@lightcone/notebook/root-module";
+import { courseSources, isCourseModule, packageTypes } from "@lightcone/cells/module-names";
+import { findNeededSourceModules, rootModule } from "@lightcone/cells/root-module";
 import { loadCompiler } from "../types/load-compiler.ts";
 import type { Compiled } from "../types/type-program.ts";
 import { isOurs, isPath } from "../types/import-advice.ts";

@@ -1,10 +1,10 @@
 /** Checks the types of a course's modules, and collects what the editor needs to know about them. */
 import { posix, sep } from "node:path";
 import type ts from "typescript";
-import type { Loaded } from "@lightcone/lessons/load";
-import { webGlobalTypes } from "@lightcone/lessons/web-globals";
-import { declareWebNames, servicesModule } from "@lightcone/notebook";
-import { courseSources } from "@lightcone/notebook/module-names";
+import type { Loaded } from "@lightcone/mdx/load";
+import { webGlobalTypes } from "@lightcone/mdx/web-globals";
+import { declareWebNames, servicesModule } from "@lightcone/cells";
+import { courseSources } from "@lightcone/cells/module-names";
 import { adviceFor, causeOf } from "../types/type-advice.ts";
 import { loadCompiler } from "../types/load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";

@@ -2,9 +2,9 @@
 import { readFile } from "node:fs/promises";
 import { extname, relative, resolve } from "node:path";
 import type { OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
-import { decodeText } from "@lightcone/lessons/load";
-import { isCourseModule } from "@lightcone/notebook/module-names";
-import { rootModule, generateRootSource } from "@lightcone/notebook/root-module";
+import { decodeText } from "@lightcone/mdx/load";
+import { isCourseModule } from "@lightcone/cells/module-names";
+import { rootModule, generateRootSource } from "@lightcone/cells/root-module";
 import { isOurs, isPath, notImportable, type Words } from "../types/import-advice.ts";
 import type { ModuleFiles } from "../course/module-files.ts";
 import { mentionsServices } from "./mentions-services.ts";

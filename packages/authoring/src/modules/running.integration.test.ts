@@ -1,4 +1,4 @@
-import { executeChain, openWarmRealm, type Library } from "@lightcone/runtime";
+import { executeChain, openWarmRealm, type Library } from "@lightcone/cells/runtime";
 import { expect, test } from "vitest";
 import { loadEntryPoints } from "../execute/load-entry-points.ts";
 import { modulesOf } from "./course-modules.ts";

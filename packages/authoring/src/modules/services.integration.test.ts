@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { executeChain } from "@lightcone/runtime";
+import { executeChain } from "@lightcone/cells/runtime";
 import { expect, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { courseWith } from "../../test/course-with.ts";
@@ -11,7 +11,7 @@ import { modulesOf } from "./course-modules.ts";
 import { typesOfModules } from "./module-types.ts";
 
 const { library } = await import(
-  /* @vite-ignore */ join(import.meta.dirname, "../../../cell-library/src/library.ts")
+  /* @vite-ignore */ join(import.meta.dirname, "../../../cells/src/library/library.ts")
 );
 
 test("a module can import everything that cells can", async () => {

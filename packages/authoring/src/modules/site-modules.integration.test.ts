@@ -1,4 +1,4 @@
-import { createNotebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/cells";
 import { expect, test } from "vitest";
 import { createTypeCheck } from "../types/type-check.ts";
 import { modulesOf } from "./course-modules.ts";

@@ -1,4 +1,4 @@
-import { projectNeeds } from "@lightcone/notebook/module-names";
+import { projectNeeds } from "@lightcone/cells/module-names";
 import { packageOf } from "../types/import-advice.ts";
 import type { CourseModules } from "../execute/with-modules.ts";
 import type { ModuleSources } from "./module-sources.ts";

@@ -4,19 +4,27 @@
  */
 import { rm } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
-import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
+import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/mdx";
+import { recordingsFolder, type CourseReader } from "@lightcone/mdx/load";
 import { libraryHash } from "../course/course-cache.ts";
 import { sha256 } from "../cache/result-cache.ts";
+import { thisRelease } from "../compare/release.ts";
 import { isOwnCourse } from "../course/own-course.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
 import type { Problem } from "../course/problem.ts";
 import { asidesOf } from "../exercises/judge-exercises.ts";
-import { packageVersions } from "../exercises/package-versions.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import { withModules } from "../execute/with-modules.ts";
 import { recordedTexts, type RecordedTexts } from "../recordings/recording.ts";
+
+/** A stored checksum covers the release under these names, which need not be those of packages. */
+const packageVersions = Object.fromEntries(
+  ["simulation", "checkers", "protocols", "notebook", "runtime"].map((name) => [
+    `@lightcone/${name}`,
+    thisRelease,
+  ]),
+);
 
 /** A course, and the result of `libraryHashOf` for the library with which its cells run. */
 type Setting = { readonly course: CourseReader; readonly libraryHash: string | null };

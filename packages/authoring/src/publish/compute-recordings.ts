@@ -1,9 +1,9 @@
 /** Computes the recordings of a lesson in memory. Unlike `record`, it checks no types, and it goes on after a failure to find the others. */
 import { isDeepStrictEqual } from "node:util";
-import { isError, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import { createNotebook } from "@lightcone/notebook";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import { isError, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import { createNotebook } from "@lightcone/cells";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import { resultProblems, dependencyProblems } from "../cells/cell-problems.ts";
 import { choiceFailures, contentOf, runChoices } from "../recordings/recorded-choices.ts";
 import { cellRequests } from "../cells/cell-requests.ts";

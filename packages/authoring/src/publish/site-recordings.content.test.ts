@@ -1,7 +1,7 @@
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { textsOf } from "@lightcone/lessons";
+import { textsOf } from "@lightcone/mdx";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 import { thisRelease } from "../compare/release.ts";

@@ -1,13 +1,8 @@
 /** The outputs that a built site shows: the recorded ones if they belong to the code, and otherwise computed ones. */
 import { join } from "node:path";
-import { combinationsOf, isError, type LessonIR } from "@lightcone/lessons";
-import {
-  hiddenSolutionWarnings,
-  openCourse,
-  readRecording,
-  type CourseReader,
-} from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import { combinationsOf, isError, type LessonIR } from "@lightcone/mdx";
+import { hiddenSolutionWarnings, openCourse, readRecording, type CourseReader } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { libraryProblem } from "../cells/cell-problems.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { isCheckedByRelease, libraryFile } from "../course/course-files.ts";

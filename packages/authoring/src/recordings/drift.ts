@@ -1,6 +1,6 @@
-import type { LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { inCell } from "../cells/in-cell.ts";
 import { differenceFrom } from "../compare/compare-results.ts";
 import type { Problem } from "../course/problem.ts";

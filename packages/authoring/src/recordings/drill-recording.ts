@@ -2,9 +2,9 @@
 import { rm } from "node:fs/promises";
 import { posix } from "node:path";
 import { readDrillResult } from "@lightcone/diagrams/drill";
-import type { LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { differenceFrom } from "../compare/compare-results.ts";
 import { thisRelease } from "../compare/release.ts";
 import type { Problem } from "../course/problem.ts";

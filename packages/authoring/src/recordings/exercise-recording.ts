@@ -1,9 +1,9 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
-import { listReasons } from "@lightcone/notebook/exercises";
+import type { LessonExercise, LessonIR } from "@lightcone/mdx";
+import { recordingsFolder, type CourseReader } from "@lightcone/mdx/load";
+import { listReasons } from "@lightcone/cells/exercises";
 import { thisRelease } from "../compare/release.ts";
 import { writeIfChanged } from "../course/files.ts";
 import { formatRecording, readOutput } from "./recording.ts";

@@ -17,7 +17,7 @@ const recordingsIn = (folder: string) =>
 
 const advice = "`check` compares a recording exactly only if this release wrote it, so record it again";
 
-test.each(["content", "docs", "apps/site-e2e/course/content", "packages/cli/template"])(
+test.each(["content", "docs", "apps/site-e2e/course/content", "apps/cli/template"])(
   "this release wrote all recordings in %s",
   (folder) => {
     const files = recordingsIn(folder);

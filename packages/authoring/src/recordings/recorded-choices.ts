@@ -1,10 +1,10 @@
 /** Runs, records and compares the combinations of inputs of cells with `record=choices`. */
 import { rm } from "node:fs/promises";
-import { combinationsOf, type Combination, type LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import { createInputCell } from "@lightcone/notebook";
-import type { Setting } from "@lightcone/notebook/input-values";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import { combinationsOf, type Combination, type LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import { createInputCell } from "@lightcone/cells";
+import type { Setting } from "@lightcone/cells/input-values";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import { differenceFrom, type Recording } from "../compare/compare-results.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute } from "../execute/execute.ts";

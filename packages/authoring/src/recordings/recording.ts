@@ -1,13 +1,8 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, posix } from "node:path";
-import { combinationsOf, type LessonIR, type LessonProblem } from "@lightcone/lessons";
-import {
-  readRecording,
-  recordingsFolder,
-  recordingVersion,
-  type CourseReader,
-} from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import { combinationsOf, type LessonIR, type LessonProblem } from "@lightcone/mdx";
+import { readRecording, recordingsFolder, recordingVersion, type CourseReader } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { differenceFrom } from "../compare/compare-results.ts";
 import { thisRelease } from "../compare/release.ts";
 import { formatJson } from "../course/format-json.ts";

@@ -1,8 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
-import { didYouMean, targetKey, type LessonIR } from "@lightcone/lessons";
-import type { References } from "@lightcone/lessons/load";
-import { removedGuides } from "@lightcone/lessons/moved-guides";
+import { didYouMean, targetKey, type LessonIR } from "@lightcone/mdx";
+import type { References } from "@lightcone/mdx/load";
+import { removedGuides } from "@lightcone/mdx/moved-guides";
 import { builtFile } from "../built/built.ts";
 import { guides } from "../course/folders.ts";
 import type { Problem } from "../course/problem.ts";

@@ -1,4 +1,4 @@
-import { parseLesson } from "@lightcone/lessons";
+import { parseLesson } from "@lightcone/mdx";
 import { describe, expect, test } from "vitest";
 import { guessProblems, optionProblems } from "./fair-options.ts";
 

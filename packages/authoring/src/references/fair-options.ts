@@ -1,5 +1,5 @@
 /** The editorial rule `fairOptions`: the form of the options must not tell a reader which one is right. */
-import type { LessonIR, LessonQuestion } from "@lightcone/lessons";
+import type { LessonIR, LessonQuestion } from "@lightcone/mdx";
 import type { Problem } from "../course/problem.ts";
 
 const reason = /\b(?:because|since(?! \d| then\b| its\b| the last\b))\b/i;

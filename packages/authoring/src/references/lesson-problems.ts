@@ -1,6 +1,6 @@
-import type { Course, LessonIR } from "@lightcone/lessons";
-import type { References } from "@lightcone/lessons/load";
-import type { CellResult } from "@lightcone/runtime";
+import type { Course, LessonIR } from "@lightcone/mdx";
+import type { References } from "@lightcone/mdx/load";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Problem } from "../course/problem.ts";
 import { optionProblems } from "./fair-options.ts";
 import { numberProblems } from "./number-problems.ts";

@@ -1,5 +1,5 @@
-import { parseLesson, type RecordedClaim } from "@lightcone/lessons";
-import type { CellResult } from "@lightcone/runtime";
+import { parseLesson, type RecordedClaim } from "@lightcone/mdx";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { describe, expect, test } from "vitest";
 import { numberProblems } from "./number-problems.ts";
 

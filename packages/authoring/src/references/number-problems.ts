@@ -1,5 +1,5 @@
-import type { LessonIR, ProseNumber, RecordedClaim } from "@lightcone/lessons";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonIR, ProseNumber, RecordedClaim } from "@lightcone/mdx";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Problem } from "../course/problem.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { textsOf, type Course, type LessonIR } from "@lightcone/lessons";
+import { textsOf, type Course, type LessonIR } from "@lightcone/mdx";
 import {
   anchorProblems,
   assignmentProblems,
@@ -9,7 +9,7 @@ import {
   readingProblems,
   type CourseReader,
   type References,
-} from "@lightcone/lessons/load";
+} from "@lightcone/mdx/load";
 import type { Problem } from "../course/problem.ts";
 import { guessProblems } from "./fair-options.ts";
 

@@ -1,5 +1,5 @@
 import { effortOf, type Claim, type Parameters } from "@lightcone/protocols/claim";
-import { didYouMean } from "@lightcone/lessons";
+import { didYouMean } from "@lightcone/mdx";
 
 export const noClaims = "This course has no claims. Export them from `claims.ts`, beside course.json.";
 

@@ -1,4 +1,4 @@
-import { textsOf } from "@lightcone/lessons";
+import { textsOf } from "@lightcone/mdx";
 import { course as builtIn } from "../course/folders.ts";
 import { openCourseAt } from "../course/load.ts";
 import type { Locate } from "../course/locate.ts";

@@ -1,4 +1,4 @@
-import { createNotebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/cells";
 import { expect, test, vi } from "vitest";
 import { courseWith } from "../../test/course-with.ts";
 import { followPrograms } from "./changed-types.ts";

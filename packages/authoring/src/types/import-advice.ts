@@ -1,8 +1,8 @@
 /** The words for imports that do not work. */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
-import { isCourseModule } from "@lightcone/notebook/module-names";
-import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
+import { isCourseModule } from "@lightcone/cells/module-names";
+import { adviseRenaming, isFormerName } from "@lightcone/cells/former-names";
 import type { Problem } from "../course/problem.ts";
 
 export type Words = Pick<Problem, "message" | "hint">;

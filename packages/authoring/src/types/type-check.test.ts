@@ -1,5 +1,5 @@
 import { relative } from "node:path";
-import { createNotebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/cells";
 import { describe, expect, test } from "vitest";
 import { createTypeCheck } from "./type-check.ts";
 

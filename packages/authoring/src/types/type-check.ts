@@ -1,8 +1,8 @@
 import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
-import { missingAnnotations } from "@lightcone/lessons/lenient-types";
-import { consoleDeclaration, webGlobalTypes } from "@lightcone/lessons/web-globals";
-import { declareGlobals, toModuleText, type Notebook, usesServices } from "@lightcone/notebook";
+import { missingAnnotations } from "@lightcone/mdx/lenient-types";
+import { consoleDeclaration, webGlobalTypes } from "@lightcone/mdx/web-globals";
+import { declareGlobals, toModuleText, type Notebook, usesServices } from "@lightcone/cells";
 import { findCourse } from "../course/course-files.ts";
 import { adviceFor } from "./type-advice.ts";
 import { type MissingMember, missingMember } from "./missing-member.ts";

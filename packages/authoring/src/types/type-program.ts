@@ -3,10 +3,11 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { toWorkspaceName } from "@lightcone/cells/module-names";
 import type ts from "typescript";
-import { decodeLossily } from "@lightcone/lessons/encodings";
-import { rootModule, generateRootSource } from "@lightcone/notebook/root-module";
-import { isFormerName } from "@lightcone/notebook/former-names";
+import { decodeLossily } from "@lightcone/mdx/encodings";
+import { rootModule, generateRootSource } from "@lightcone/cells/root-module";
+import { isFormerName } from "@lightcone/cells/former-names";
 import { loadCompiler } from "./load-compiler.ts";
 
 type Project = {
@@ -145,7 +146,7 @@ function resolverOf(
   return (text, containing) => {
     const find = (name: string, from: string) => resolveModuleName(name, from, options, host, cache);
     if (!text.startsWith("lightcone/")) return find(text, containing);
-    const candidates = [`@${text}`, text].flatMap((name) => homes.map((home) => find(name, home)));
+    const candidates = [toWorkspaceName(text), text].flatMap((name) => homes.map((home) => find(name, home)));
     return candidates.find(isTyped) ?? { resolvedModule: undefined };
   };
 }

@@ -1,4 +1,4 @@
-import { renameImports } from "@lightcone/notebook/former-names";
+import { renameImports } from "@lightcone/cells/former-names";
 import { expect, test } from "vitest";
 import { type Example, examplesIn, locate, pages, read, withOutputs } from "./examples.ts";
 import { run } from "./run-examples.ts";

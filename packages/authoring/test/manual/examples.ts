@@ -16,7 +16,10 @@ export const pages: readonly string[] = [
   "CONTRIBUTING.md",
   "content/README.md",
   ...inFolder("docs").filter((path) => path.endsWith(".md")),
-  ...[...inFolder("packages"), ...inFolder("apps")].map((folder) => `${folder}/README.md`),
+  ...["apps", "packages", "packages/tools"].flatMap(inFolder).map((folder) => `${folder}/README.md`),
+  "apps/cli/src/processes/README.md",
+  "packages/components/src/notebook-files/README.md",
+  "packages/protocols/matrix/README.md",
 ];
 
 export type Example = {

@@ -20,7 +20,7 @@ function expectAll(names, shown) {
 }
 
 test("the gallery has a preview of every element", async () => {
-  const { textElements } = await loadFile("packages/lessons/src/text/element-names.ts");
+  const { textElements } = await loadFile("packages/mdx/src/text/element-names.ts");
   const previews = namesIn(read("docs/gallery.md"), /^(`+)mdx preview\n([^]*?)^\1$/gm);
   expectAll(textElements, namesIn(previews.join(), /<(\w+)/g));
 });
@@ -44,7 +44,7 @@ test("the gallery draws every kind of field", () => {
 });
 
 test("the gallery draws every kind of output", () => {
-  const kinds = namesIn(read("packages/cell-library/src/present.ts"), /\btype: "(\w+)"/g);
+  const kinds = namesIn(read("packages/cells/src/library/present.ts"), /\btype: "(\w+)"/g);
   // Only the element `Drill` shows a drill.
   expectAll(
     kinds.filter((kind) => kind !== "drill"),

@@ -1,7 +1,7 @@
 /** Records and checks the guides with the code for lessons. */
 import { pathToFileURL } from "node:url";
-import type { LessonIR } from "@lightcone/lessons";
-import { brokenLinks, guideAnchors, notebookSlug, openManual } from "@lightcone/lessons/manual";
+import type { LessonIR } from "@lightcone/mdx";
+import { brokenLinks, guideAnchors, notebookSlug, openManual } from "@lightcone/mdx/manual";
 import { builtFile } from "../../src/built/built.ts";
 import type { ResultCache } from "../../src/cache/result-cache.ts";
 import { type Outcome, recordLesson } from "../../src/check/lesson.ts";

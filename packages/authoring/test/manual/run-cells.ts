@@ -1,8 +1,8 @@
 /** Runs cells as a page does: with the library of the course, and with a check of their types. */
 import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
-import { createNotebook } from "@lightcone/notebook";
-import { type CellSource, executeChain, type Library, type Output } from "@lightcone/runtime";
+import { createNotebook } from "@lightcone/cells";
+import { type CellSource, executeChain, type Library, type Output } from "@lightcone/cells/runtime";
 import { expect } from "vitest";
 import { loadEntryPoints } from "../../src/execute/load-entry-points.ts";
 import { createTypeCheck } from "../../src/types/type-check.ts";

@@ -7,21 +7,21 @@ import * as impossibility from "@lightcone/checkers/impossibility";
 import * as judge from "@lightcone/checkers/judge";
 import * as transactions from "@lightcone/checkers/transactions";
 import * as diagrams from "@lightcone/diagrams";
-import * as lessons from "@lightcone/lessons";
-import * as notebook from "@lightcone/notebook";
-import * as inputs from "@lightcone/notebook/inputs";
+import * as lessons from "@lightcone/mdx";
+import * as notebook from "@lightcone/cells";
+import * as inputs from "@lightcone/cells/inputs";
 import * as abd from "@lightcone/protocols/abd";
 import * as floodSet from "@lightcone/protocols/flood-set";
 import * as hashRing from "@lightcone/protocols/hash-ring";
 import * as ping from "@lightcone/protocols/ping";
 import * as raft from "@lightcone/protocols/raft";
-import * as runtime from "@lightcone/runtime";
+import * as runtime from "@lightcone/cells/runtime";
 import * as simulation from "@lightcone/simulation";
 import * as draft from "@lightcone/simulation/draft";
 import { transform } from "esbuild";
 import { expect, vi } from "vitest";
 // eslint-disable-next-line lightcone/boundaries -- the guides use the public entry point, which a higher layer assembles
-import * as root from "../../../cli/src/root.ts";
+import * as root from "../../../../apps/cli/src/root.ts";
 import type { Example } from "./examples.ts";
 
 /** The modules that examples can import. */

@@ -1,7 +1,7 @@
 import { type Chart, readChart } from "@lightcone/diagrams";
-import { type NotebookDocument, readNotebook, writeNotebook } from "@lightcone/lessons/notebook";
-import { createInputCell } from "@lightcone/notebook";
-import type { CellSource, Output } from "@lightcone/runtime";
+import { type NotebookDocument, readNotebook, writeNotebook } from "@lightcone/mdx/notebook";
+import { createInputCell } from "@lightcone/cells";
+import type { CellSource, Output } from "@lightcone/cells/runtime";
 import { readExecution, summaryFromJson } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
 import { examplesIn, read } from "./examples.ts";

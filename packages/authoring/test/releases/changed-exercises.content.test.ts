@@ -3,9 +3,9 @@
  * accepted. `LIGHTCONE_SLUGS=tcp,etcd` chooses lessons.
  */
 import { latestRelease } from "@lightcone/config/releases";
-import { textsOf, type LessonExercise } from "@lightcone/lessons";
+import { textsOf, type LessonExercise } from "@lightcone/mdx";
 import { beforeAll, describe, expect, test } from "vitest";
-import { renameImports } from "@lightcone/notebook/former-names";
+import { renameImports } from "@lightcone/cells/former-names";
 import { executeOptions } from "../../src/cells/context.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { idOf, readAccepted } from "../../src/exercises/accepted-mutants.ts";

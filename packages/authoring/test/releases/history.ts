@@ -1,6 +1,6 @@
 /** Reads the lessons of the releases from Git's history. */
 import { withReleasedFiles } from "@lightcone/config/releases";
-import { textsOf, type LessonIR } from "@lightcone/lessons";
+import { textsOf, type LessonIR } from "@lightcone/mdx";
 import { openCourseAt, type Loaded } from "../../src/course/load.ts";
 import { formatProblem } from "../../src/course/problem.ts";
 

@@ -2,7 +2,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { textsOf } from "@lightcone/lessons";
+import { textsOf } from "@lightcone/mdx";
 import { expect, onTestFinished, test } from "vitest";
 import { openCourseAt } from "../../src/course/load.ts";
 import { readJudged } from "../../src/recordings/exercise-recording.ts";

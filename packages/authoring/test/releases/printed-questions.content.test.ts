@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { releases, withReleasedFiles } from "@lightcone/config/releases";
-import { textsOf, writtenProblemsOf } from "@lightcone/lessons";
-import { renameImports } from "@lightcone/notebook/former-names";
+import { textsOf, writtenProblemsOf } from "@lightcone/mdx";
+import { renameImports } from "@lightcone/cells/former-names";
 import { expect, test } from "vitest";
 import { course as folder } from "../../src/course/folders.ts";
 import { openCourseAt } from "../../src/course/load.ts";

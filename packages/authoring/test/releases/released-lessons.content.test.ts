@@ -7,9 +7,9 @@ import {
   textsOf,
   type LessonIR,
   type LessonQuestion,
-} from "@lightcone/lessons";
-import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
-import { parseCell } from "@lightcone/notebook";
+} from "@lightcone/mdx";
+import { cutCellsOf, replacedCellsOf } from "@lightcone/mdx/successors";
+import { parseCell } from "@lightcone/cells";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openCourseAt } from "../../src/course/load.ts";
 import { loadLesson } from "../load-lesson.ts";

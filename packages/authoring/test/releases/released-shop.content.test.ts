@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { releases, withReleasedFiles } from "@lightcone/config/releases";
-import { openCourse } from "@lightcone/lessons/load";
+import { openCourse } from "@lightcone/mdx/load";
 import { expect, onTestFinished, test } from "vitest";
 import { course as builtIn } from "../../src/course/folders.ts";
 import { locateCompiled } from "../../src/course/locate.ts";

@@ -1,9 +1,9 @@
 /** Runs saved edits in today's lessons, as the page does. */
 import { join } from "node:path";
-import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
-import { createAnswerRequest, createNotebook } from "@lightcone/notebook";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
-import { renameImports } from "@lightcone/notebook/former-names";
+import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/mdx";
+import { createAnswerRequest, createNotebook } from "@lightcone/cells";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
+import { renameImports } from "@lightcone/cells/former-names";
 import { resultProblems } from "../../src/cells/cell-problems.ts";
 import { lostCaptions } from "../../src/cells/lost-captions.ts";
 import { libraryFile } from "../../src/course/course-files.ts";

@@ -1,7 +1,7 @@
 // @module-tag deep
 /** Printed exams, chosen paths and receipts name parts of our course. */
 import { latestRelease, readReleasedFile } from "@lightcone/config/releases";
-import { findSuccessors, type Course } from "@lightcone/lessons";
+import { findSuccessors, type Course } from "@lightcone/mdx";
 import { expect, test } from "vitest";
 import { course as folder } from "../../src/course/folders.ts";
 import { openCourseAt } from "../../src/course/load.ts";

@@ -1,6 +1,6 @@
 /** After an edit that a lesson suggests, its later figures must still tell the truth. */
-import { piecesOf } from "@lightcone/lessons";
-import { createNotebook } from "@lightcone/notebook";
+import { piecesOf } from "@lightcone/mdx";
+import { createNotebook } from "@lightcone/cells";
 import { afterAll, expect, test } from "vitest";
 import { loadLesson } from "../load-lesson.ts";
 import { course } from "../../src/course/folders.ts";

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Finding } from "@lightcone/checkers/judge";
-import { executeChain, type RunRequest } from "@lightcone/runtime";
+import { executeChain, type RunRequest } from "@lightcone/cells/runtime";
 import { type Run, runOf } from "@lightcone/simulation";
 import { originOf } from "@lightcone/simulation/parts";
 import { course } from "../../src/course/folders.ts";

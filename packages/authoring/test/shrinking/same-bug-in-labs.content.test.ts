@@ -1,6 +1,6 @@
 // @module-tag deep
 /** As `same-bug.content.test.ts`, for the labs. Both take minutes, and separate files run side by side. */
-import { createStageRequest } from "@lightcone/notebook/labs";
+import { createStageRequest } from "@lightcone/cells/labs";
 import { test, vi } from "vitest";
 import { course as folder } from "../../src/course/folders.ts";
 import { trialsOf } from "../../src/labs/verify-lab.ts";

@@ -1,6 +1,6 @@
 /**
  * Finds the fenced blocks of code in Markdown, in linear time and without a parser. It knows nothing of HTML, expressions and
- * formulas, so code that has a syntax tree should use that. A test in `lessons` compares it with the parser.
+ * formulas, so code that has a syntax tree should use that. A test in `mdx` compares it with the parser.
  */
 import {
   continueContainers,

@@ -7,8 +7,16 @@ export const mayImport = (source: string, module: string): boolean =>
 
 export const servicesModule = "lightcone/services";
 
-/** The opponent of games. Only the test of an exercise can import it, to judge a scene. */
+/** The opponent of games. Only the test of an exercise can import it, to judge a scene. The stored hashes of tests contain this name. */
 export const opponentModule = "lightcone/diagrams/opponent";
+
+const otherWorkspaceNames: Readonly<Record<string, string>> = {
+  [opponentModule]: "@lightcone/opponent",
+  "lightcone/matrix": "@lightcone/protocols/matrix",
+};
+
+/** The name in this repository of a module that cells import as `lightcone/NAME`. */
+export const toWorkspaceName = (module: string): string => otherWorkspaceNames[module] ?? `@${module}`;
 
 /** The names of a course's own modules begin with this: `modules/ring.ts` is `course/ring`. */
 export const coursePrefix = "course/";

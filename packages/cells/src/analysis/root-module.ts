@@ -7,7 +7,7 @@ export const rootModule = "lightcone";
 
 type Names = { readonly values: readonly string[]; readonly types: readonly string[] };
 
-/** The names of the root, by their source modules. A test compares the package's entry point, `packages/cli/src/root.ts`, with this table. */
+/** The names of the root, by their source modules. A test compares the package's entry point, `apps/cli/src/root.ts`, with this table. */
 export const rootNames: Readonly<Record<string, Names>> = {
   "lightcone/simulation": {
     values: [

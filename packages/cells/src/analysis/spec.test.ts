@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
-const spec = readFileSync(new URL("../SPEC.md", import.meta.url), "utf8");
+const spec = readFileSync(new URL("../../SPEC.md", import.meta.url), "utf8");
 
 test("every rule of the specification has a test, and the tests name no other rule", () => {
   const ids = (text: string) =>

@@ -1,4 +1,4 @@
-import { compileChain, executeChain } from "@lightcone/runtime";
+import { compileChain, executeChain } from "../runtime/index.ts";
 import { beforeAll, expect, test } from "vitest";
 import { library } from "./library.ts";
 

@@ -1,5 +1,5 @@
 /** The opponent against ordinary code: long delays, loaded dice and endless timers. */
-import { executeChain } from "@lightcone/runtime";
+import { executeChain } from "../runtime/index.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { library } from "./library.ts";
 

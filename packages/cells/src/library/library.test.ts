@@ -6,7 +6,7 @@ import {
   type Library,
   type Reached,
   reachWork,
-} from "@lightcone/runtime";
+} from "../runtime/index.ts";
 import { beforeAll, describe, expect, it } from "vitest";
 import { library, names } from "./library.ts";
 

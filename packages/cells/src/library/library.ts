@@ -2,6 +2,7 @@
 import protocols from "@lightcone/protocols/package.json" with { type: "json" };
 import type { Meter } from "@lightcone/simulation";
 import { sharedClasses } from "@lightcone/simulation/parts";
+import { opponentModule, toWorkspaceName } from "../analysis/module-names.ts";
 import { answerQuestion } from "./answer.ts";
 import { askOpponent, isForOpponent } from "./ask-opponent.ts";
 import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
@@ -30,30 +31,27 @@ export const names: readonly string[] = [
   "lightcone/services",
 ];
 
-/** Generated tests import the opponent by this name, and their hashes are stored. */
-const opponent = "lightcone/diagrams/opponent";
-
 /** The loaded modules, by name. */
 type Loaded = Readonly<Record<string, Module>>;
 
 /** The library with the loaded modules. Each run sees the modules that are loaded when it begins. */
 export const createLibrary = (loaded: Loaded) => ({
   names,
-  namesForTests: [opponent],
+  namesForTests: [opponentModule],
   modules: (meter: Meter, divide: Divide): Readonly<Record<string, Module>> => ({
     ...Object.fromEntries(
       names
         .filter((name) => name in loaded)
         .map((name) => [name, bindToMeter(name, loaded[name]!, meter, divide)]),
     ),
-    ...(opponent in loaded && { [opponent]: sceneJudge(loaded[opponent]!, meter) }),
+    ...(opponentModule in loaded && { [opponentModule]: sceneJudge(loaded[opponentModule]!, meter) }),
   }),
   classes: sharedClasses,
   present,
   runEvents,
   answer: (value: unknown, question: unknown, meter: Meter, describer?: Describer) =>
     isForOpponent(question)
-      ? askOpponent(value, question, meter, loaded[opponent])
+      ? askOpponent(value, question, meter, loaded[opponentModule])
       : answerQuestion(value, question, meter, loaded["lightcone/checkers"]?.["shrink"] as Shrink, describer),
 });
 
@@ -66,8 +64,8 @@ declare const BUILD_HASH: string | undefined;
 
 /** A build has a file for each module beside this one. In the sources, a module belongs to a package of the workspace. */
 function importModule(name: string): Promise<Module> {
-  const source = name === opponent ? "@lightcone/opponent" : `@${name}`;
-  const specifier = typeof BUILD_HASH === "string" ? `${name.replace("lightcone", ".")}.mjs` : source;
+  const specifier =
+    typeof BUILD_HASH === "string" ? `${name.replace("lightcone", ".")}.mjs` : toWorkspaceName(name);
   return import(specifier);
 }
 

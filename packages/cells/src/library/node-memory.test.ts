@@ -1,4 +1,4 @@
-import { compileChain, executeChain, openWarmRealm } from "@lightcone/runtime";
+import { compileChain, executeChain, openWarmRealm } from "../runtime/index.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { library } from "./library.ts";
 

@@ -1,5 +1,5 @@
 /** Cells that import from `lightcone`. */
-import { executeChain, type CellSource } from "@lightcone/runtime";
+import { executeChain, type CellSource } from "../runtime/index.ts";
 import * as simulation from "@lightcone/simulation";
 import { beforeAll, expect, test } from "vitest";
 import { library, createLibrary, names } from "./library.ts";

@@ -5,7 +5,7 @@ import {
   type Library,
   openWarmRealm,
   reachWork,
-} from "@lightcone/runtime";
+} from "../runtime/index.ts";
 import { beforeAll, describe, expect, it } from "vitest";
 import { library } from "./library.ts";
 

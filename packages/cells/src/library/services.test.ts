@@ -1,5 +1,5 @@
-import { webNames } from "@lightcone/notebook";
-import { compileChain, executeChain } from "@lightcone/runtime";
+import { webNames } from "../analysis/index.ts";
+import { compileChain, executeChain } from "../runtime/index.ts";
 import { web } from "@lightcone/services";
 import { beforeAll, expect, test } from "vitest";
 import { library } from "./library.ts";

@@ -1,4 +1,4 @@
-import { executeChain } from "@lightcone/runtime";
+import { executeChain } from "../runtime/index.ts";
 import { beforeAll, expect, test } from "vitest";
 import { library } from "./library.ts";
 

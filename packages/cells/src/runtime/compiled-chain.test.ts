@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toyLibrary } from "../test/toy-library.ts";
+import { toyLibrary } from "../../test/toy-library.ts";
 import { compileChain } from "./compiled-chain.ts";
 import { executeChain } from "./execute-chain.ts";
 

@@ -2,7 +2,7 @@
  * Compiles cells in one realm, for runs in others. Only a text passes between them, so runs that share their code share
  * nothing else.
  */
-import { rememberParsed, servicesModule } from "@lightcone/notebook";
+import { rememberParsed, servicesModule } from "../analysis/index.ts";
 import { instrumentLoops } from "./loops/count-rounds.ts";
 import type { CellSource } from "./result.ts";
 import { compileForServices, findImportedModules } from "./services.ts";

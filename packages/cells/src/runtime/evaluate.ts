@@ -1,4 +1,4 @@
-import { formatFailure } from "@lightcone/notebook/code-failure";
+import { formatFailure } from "../analysis/code-failure.ts";
 import { helperName } from "@lightcone/services/compile";
 import { listCallers, toSourcePosition } from "./callers.ts";
 import { compileFunction, countHeaderLines } from "./compile.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { knownResults } from "../test/known-results.ts";
+import { knownResults } from "../../test/known-results.ts";
 
 test("a cell computes the same bits as the kernel", () => {
   expect(knownResults.differencesFromKernel).toEqual(Array(3).fill('[{"kind":"value","text":"0"}]'));

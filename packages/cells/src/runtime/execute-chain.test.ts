@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { reportOf, runCells, toyLibrary } from "../test/toy-library.ts";
+import { reportOf, runCells, toyLibrary } from "../../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
 
 describe("a chain", () => {

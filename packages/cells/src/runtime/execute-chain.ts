@@ -1,4 +1,4 @@
-import { parseTestId } from "@lightcone/notebook";
+import { parseTestId } from "../analysis/index.ts";
 import { hasPositions, countHeaderLines } from "./compile.ts";
 import { readCompiledChain } from "./compiled-chain.ts";
 import { openDivider } from "./division/divider.ts";

@@ -1,4 +1,4 @@
-import { formatFailure } from "@lightcone/notebook/code-failure";
+import { formatFailure } from "../analysis/code-failure.ts";
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { describeFailure } from "./failure.ts";

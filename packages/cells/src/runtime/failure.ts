@@ -1,4 +1,4 @@
-import { describeCellFailure } from "@lightcone/notebook/code-failure";
+import { describeCellFailure } from "../analysis/code-failure.ts";
 import { formatError, isError } from "./inspect/class-name.ts";
 import { inspect } from "./inspect/inspect.ts";
 import { cut, groupDigits } from "./inspect/text.ts";

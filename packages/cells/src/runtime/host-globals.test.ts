@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toyLibrary } from "../test/toy-library.ts";
+import { toyLibrary } from "../../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
 
 function errorOf(answer: string, last = "task/test") {

@@ -1,4 +1,4 @@
-import { isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
+import { isOfLabAnswer, labAnswer } from "../analysis/exercises/index.ts";
 import type { Prepared } from "./prepare.ts";
 import { absentGlobals } from "./realm/absent.ts";
 import { intrinsicNames } from "./realm/intrinsics.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { hostiles } from "../test/hostile.ts";
-import { reportOf } from "../test/toy-library.ts";
+import { hostiles } from "../../test/hostile.ts";
+import { reportOf } from "../../test/toy-library.ts";
 
 test.each(hostiles.map(({ name, cells, expected }) => [name, cells, expected] as const))(
   "%s",

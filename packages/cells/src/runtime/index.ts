@@ -12,4 +12,4 @@ export { prepareRealm, type PreparedRealm } from "./realm/prepare-realm.ts";
 export type { Realm } from "./realm/realm.ts";
 export { transpile, type Transpiled, type TranspileResult } from "./transpile.ts";
 export { openWarmRealm, type WarmRealm } from "./warm-realm.ts";
-export { isCourseModule } from "@lightcone/notebook/module-names";
+export { isCourseModule } from "../analysis/module-names.ts";

@@ -30,7 +30,7 @@ export type Script = (
 
 /**
  * The modules that cells can import, and how to draw their values. The course's library is in
- * `packages/cell-library/src/library.ts`.
+ * `packages/cells/src/library/library.ts`.
  */
 export type Library = {
   /** The names of all modules, if `modules` returns only those that are loaded. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toyLibrary } from "../test/toy-library.ts";
+import { toyLibrary } from "../../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
 
 const library = { ...toyLibrary, modules: () => ({ "lightcone/numbers": { two: 2 } }) };

@@ -1,7 +1,7 @@
-import type { Import, ImportedName } from "@lightcone/notebook";
-import { isCourseModule } from "@lightcone/notebook/module-names";
-import { findSourceModule, rootModule, rootValues } from "@lightcone/notebook/root-module";
-import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
+import type { Import, ImportedName } from "../analysis/index.ts";
+import { isCourseModule } from "../analysis/module-names.ts";
+import { findSourceModule, rootModule, rootValues } from "../analysis/root-module.ts";
+import { adviseRenaming, isFormerName } from "../analysis/former-names.ts";
 import type { Exports, Library } from "./library.ts";
 import type { CellError } from "./result.ts";
 

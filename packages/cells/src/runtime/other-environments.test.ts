@@ -1,6 +1,6 @@
 /** What a reader sees who expects another environment than that of a cell. */
 import { describe, expect, test } from "vitest";
-import { runCells } from "../test/toy-library.ts";
+import { runCells } from "../../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
 
 describe("a cell", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { reportOf, toyLibrary } from "../test/toy-library.ts";
+import { reportOf, toyLibrary } from "../../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
 import type { Output } from "./result.ts";
 

@@ -4,8 +4,8 @@ import {
   createNotebook,
   servicesModule,
   type Import,
-} from "@lightcone/notebook";
-import { mayImport } from "@lightcone/notebook/module-names";
+} from "../analysis/index.ts";
+import { mayImport } from "../analysis/module-names.ts";
 import { compileCell, type CompiledChain } from "./compiled-chain.ts";
 import type { Library } from "./library.ts";
 import { link } from "./link.ts";

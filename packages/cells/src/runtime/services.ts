@@ -1,6 +1,6 @@
 /** A chain that imports `lightcone/services` is compiled for the simulator, and gets the simulated globals as local names. */
 import { readSite } from "@lightcone/base";
-import { servicesModule } from "@lightcone/notebook";
+import { servicesModule } from "../analysis/index.ts";
 import { compile, helperName } from "@lightcone/services/compile";
 import type { Exports, Script } from "./library.ts";
 import type { Realm } from "./realm/realm.ts";

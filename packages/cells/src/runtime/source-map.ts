@@ -1,5 +1,5 @@
 /** Leads from compiled code back to its source. Every step of the compiler keeps the lines, so only columns differ. */
-import type { Position } from "@lightcone/notebook";
+import type { Position } from "../analysis/index.ts";
 import { type Change, originalOffset } from "@lightcone/services/compile";
 import { readColumns, toSourceColumn, type Columns } from "./columns.ts";
 

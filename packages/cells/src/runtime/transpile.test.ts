@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { runCells } from "../test/toy-library.ts";
+import { runCells } from "../../test/toy-library.ts";
 import { transpile } from "./transpile.ts";
 
 function codeOf(source: string): string {

@@ -1,4 +1,4 @@
-import { parseCell, type Cell, type CellProblem, type Import, type Position } from "@lightcone/notebook";
+import { parseCell, type Cell, type CellProblem, type Import, type Position } from "../analysis/index.ts";
 import type { Change } from "@lightcone/services/compile";
 import { transform } from "sucrase";
 import type { CellError, CellSource } from "./result.ts";

@@ -1,7 +1,7 @@
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { toyLibrary } from "../test/toy-library.ts";
+import { toyLibrary } from "../../test/toy-library.ts";
 import { attemptChain } from "./division/attempt-chain.ts";
 import { executeChain } from "./execute-chain.ts";
 import type { CellSource, RunRequest } from "./result.ts";

@@ -1,4 +1,4 @@
-import { maskComments, maskCommentsAndTemplates } from "@lightcone/notebook/patterns";
+import { maskComments, maskCommentsAndTemplates } from "@lightcone/cells/patterns";
 
 /** A change of a text: `text` replaces `length` characters from `start` on. */
 export type Edit = { readonly start: number; readonly length: number; readonly text: string };

@@ -1,4 +1,4 @@
-import { findSourceModule, mentionsRoot, rootModule } from "@lightcone/notebook/root-module";
+import { findSourceModule, mentionsRoot, rootModule } from "@lightcone/cells/root-module";
 import type { Exported } from "../session/entry-points/entry-points.ts";
 import type { CellSource } from "../session/result.ts";
 import { importedNames } from "./import-edit.ts";

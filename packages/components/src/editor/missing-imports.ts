@@ -1,4 +1,4 @@
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 import type { Importing } from "./import-edit.ts";
 
 function namesIn(source: string, kind: "declares" | "references"): string[] {

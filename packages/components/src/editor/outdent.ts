@@ -1,5 +1,5 @@
 /** Moves a typed `}` left to the line that it closes. */
-import { tokenize } from "@lightcone/notebook/patterns";
+import { tokenize } from "@lightcone/cells/patterns";
 
 /**
  * The number of spaces before the cursor that an input should replace. An editor selects them just before the input,

@@ -1,9 +1,9 @@
 /** Leads from a handler to its code. This file needs the parser, so it is loaded on demand. */
 import { readSite } from "@lightcone/base";
 import type { Handler } from "@lightcone/diagrams/executions";
-import { parseTestId } from "@lightcone/notebook/exercises";
-import { findNearestHandler } from "@lightcone/notebook/handlers";
-import type { Place } from "@lightcone/notebook/patterns";
+import { parseTestId } from "@lightcone/cells/exercises";
+import { findNearestHandler } from "@lightcone/cells/handlers";
+import type { Place } from "@lightcone/cells/patterns";
 import type { CellSource } from "../session/result.ts";
 
 /** Returns a function that shows the code of a handler; null if no cell of the page has it. */

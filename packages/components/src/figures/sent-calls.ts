@@ -1,7 +1,7 @@
 /** What a service has sent in an event, as far as that decides which line of its code is marked. */
 import { readSite } from "@lightcone/base";
 import { type Execution, handlerOf } from "@lightcone/diagrams/executions";
-import type { SentCall } from "@lightcone/notebook/handlers";
+import type { SentCall } from "@lightcone/cells/handlers";
 
 type Envelope = Execution["envelopes"][number];
 type Fields = { readonly type?: unknown; readonly id?: unknown; readonly request?: unknown };

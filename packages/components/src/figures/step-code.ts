@@ -1,6 +1,6 @@
 /** The code that an event has run. This file needs the parser, so it is loaded on demand. */
 import { type Execution, type Handler, handlerOf } from "@lightcone/diagrams/executions";
-import { type CellLines, readFetches, readHandlers, type SentCall } from "@lightcone/notebook/handlers";
+import { type CellLines, readFetches, readHandlers, type SentCall } from "@lightcone/cells/handlers";
 import type { StepMark } from "../ui/editor.ts";
 import type { CellSource } from "../session/result.ts";
 import { findHandler } from "./jump.ts";

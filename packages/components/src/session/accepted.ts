@@ -1,4 +1,4 @@
-import { findAcceptedAnswer, hashText } from "@lightcone/notebook/exercises";
+import { findAcceptedAnswer, hashText } from "@lightcone/cells/exercises";
 import type { ExerciseData } from "./lesson.ts";
 import type { LessonState } from "./lesson-state.ts";
 

@@ -1,6 +1,6 @@
 /** Leads from an error to the reader's own code. All functions are pure. */
 import { replaceSites } from "@lightcone/base";
-import type { LessonCell } from "@lightcone/lessons";
+import type { LessonCell } from "@lightcone/mdx";
 import type { CellError, CellResult, CellSource, HandlerError } from "./result.ts";
 import type { LessonState } from "./lesson-state.ts";
 

@@ -1,6 +1,6 @@
 /** The work that a link takes to a lesson, from an embed or from a reader who asks for help, and its form in an address. */
-import type { InputValue } from "@lightcone/notebook/inputs";
-import { renameImports } from "@lightcone/notebook/former-names";
+import type { InputValue } from "@lightcone/cells/inputs";
+import { renameImports } from "@lightcone/cells/former-names";
 import { isInputChanged } from "./current-inputs.ts";
 import { valueOf } from "./inputs.ts";
 import type { LessonState } from "./lesson-state.ts";

@@ -1,7 +1,7 @@
 /** The jobs of a lesson or a notebook: a cell runs with the cells that it depends on. */
-import type { LessonCell } from "@lightcone/lessons";
-import { parseTestId } from "@lightcone/notebook/exercises";
-import { createInputCell } from "@lightcone/notebook/inputs";
+import type { LessonCell } from "@lightcone/mdx";
+import { parseTestId } from "@lightcone/cells/exercises";
+import { createInputCell } from "@lightcone/cells/inputs";
 import type { CellResult } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected, outsideScenery, withFirstChange } from "./blame.ts";

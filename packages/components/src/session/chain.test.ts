@@ -1,4 +1,4 @@
-import * as notebook from "@lightcone/notebook";
+import * as notebook from "@lightcone/cells";
 import { expect, test } from "vitest";
 import { cells } from "../../test/examples/lesson.ts";
 import { ancestorsIn, chainFor } from "./chain.ts";

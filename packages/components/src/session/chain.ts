@@ -1,14 +1,14 @@
-import type { LessonCell } from "@lightcone/lessons";
-import type * as notebook from "@lightcone/notebook";
-import { parseTestId, orderForJudging } from "@lightcone/notebook/exercises";
-import { parseInputId } from "@lightcone/notebook/inputs";
+import type { LessonCell } from "@lightcone/mdx";
+import type * as notebook from "@lightcone/cells";
+import { parseTestId, orderForJudging } from "@lightcone/cells/exercises";
+import { parseInputId } from "@lightcone/cells/inputs";
 import type { CellError, CellSource } from "./result.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit, type SeenSource } from "./environment.ts";
 import { drawnRun, type LessonState } from "./lesson-state.ts";
 import { asSeenBy, exerciseOfScene } from "./named-scene.ts";
 import { drawnOutput } from "./shown-output.ts";
 
-/** `@lightcone/notebook`, loaded at the first edit or run. */
+/** `@lightcone/cells`, loaded at the first edit or run. */
 export type Notebook = typeof notebook;
 
 /** For each cell of a lesson as written, the ids that run before it. */

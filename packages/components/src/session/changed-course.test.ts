@@ -1,5 +1,5 @@
 /** A reader solves an exercise, and the author changes the course. */
-import { listRenamedExercises } from "@lightcone/lessons/successors";
+import { listRenamedExercises } from "@lightcone/mdx/successors";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";

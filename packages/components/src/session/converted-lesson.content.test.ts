@@ -1,6 +1,6 @@
 /** A reader has won and repaired the game of `fallacies`, and edited its cells, before these became exercises. */
-import { openCourse } from "@lightcone/lessons/load";
-import { replacedGamesIn } from "@lightcone/lessons/successors";
+import { openCourse } from "@lightcone/mdx/load";
+import { replacedGamesIn } from "@lightcone/mdx/successors";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,6 +1,6 @@
 /** A game with an open cell becomes an exercise with a scene: the reader keeps the code and the marks. */
 import { restoreMessages, translator } from "@lightcone/base";
-import { replacedGamesIn } from "@lightcone/lessons/successors";
+import { replacedGamesIn } from "@lightcone/mdx/successors";
 import { expect, test } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";

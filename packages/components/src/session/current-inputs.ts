@@ -1,5 +1,5 @@
 /** The inputs as running cells see them. These functions are not in `inputs.ts`, because a page loads that file first. */
-import { createInputCell } from "@lightcone/notebook/inputs";
+import { createInputCell } from "@lightcone/cells/inputs";
 import type { CellSource } from "./result.ts";
 import { acceptedSource } from "./accepted.ts";
 import { valueOf } from "./inputs.ts";

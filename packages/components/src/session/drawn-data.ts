@@ -1,8 +1,8 @@
 /** The data that an author's component gets from an input or a cell, and why it may not be the current one. */
 import type { Plain } from "@lightcone/base";
 import { shownData } from "@lightcone/diagrams/shown-data";
-import type { LessonIR } from "@lightcone/lessons";
-import { toInputId } from "@lightcone/notebook/inputs";
+import type { LessonIR } from "@lightcone/mdx";
+import { toInputId } from "@lightcone/cells/inputs";
 import type { CellResult, CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected } from "./blame.ts";

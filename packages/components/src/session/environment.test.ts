@@ -1,4 +1,4 @@
-import { hashText, toTestId } from "@lightcone/notebook/exercises";
+import { hashText, toTestId } from "@lightcone/cells/exercises";
 import { describe, expect, test } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
 import type { CellSource } from "./result.ts";

@@ -1,6 +1,6 @@
 /** The sources that each cell sees. They differ while the reader solves exercises. All functions are pure. */
-import { getVisibleSources, parseTestId, insertTest } from "@lightcone/notebook/exercises";
-import { createInputCell } from "@lightcone/notebook/inputs";
+import { getVisibleSources, parseTestId, insertTest } from "@lightcone/cells/exercises";
+import { createInputCell } from "@lightcone/cells/inputs";
 import { acceptedSource } from "./accepted.ts";
 import { inputsNow } from "./current-inputs.ts";
 import { gradedAnswers } from "./graded.ts";

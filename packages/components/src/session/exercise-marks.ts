@@ -1,5 +1,5 @@
 /** How the mark of an exercise follows its checks. */
-import { hashText, toTestId } from "@lightcone/notebook/exercises";
+import { hashText, toTestId } from "@lightcone/cells/exercises";
 import { cellJobs } from "./cell-jobs.ts";
 import { gradedAnswers, missingAnswer } from "./graded.ts";
 import { earnedReceipt } from "./judgment.ts";

@@ -1,4 +1,4 @@
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 import type { CellError, CellResult, CellSource } from "./result.ts";
 import type { SeenSource } from "./environment.ts";
 import { atHandler } from "./handler-mistake.ts";

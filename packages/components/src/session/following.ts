@@ -1,5 +1,5 @@
 /** Decides which cells of a lesson run by themselves, and learns from every run which code can be trusted with that. */
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import type { CellResult, CellSource } from "./result.ts";
 import { isLocked, passedAnswer } from "./accepted.ts";
 import { isExpected } from "./blame.ts";

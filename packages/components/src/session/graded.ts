@@ -1,5 +1,5 @@
 /** The page has no solution of a graded exercise, so other code runs only with the reader's passing answer. */
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import type { CellError, CellSource } from "./result.ts";
 import { passedAnswer } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";

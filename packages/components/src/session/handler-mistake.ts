@@ -1,5 +1,5 @@
 /** Finds the handler that a run complains about: the error itself was thrown where the run was started. */
-import { toSpaces, maskComments, locateHandler } from "@lightcone/notebook/patterns";
+import { toSpaces, maskComments, locateHandler } from "@lightcone/cells/patterns";
 import type { CellResult, CellSource } from "./result.ts";
 
 /** The result, with the place of its error in the code of the handler. */

@@ -1,6 +1,6 @@
 import { cellMessages, translator } from "@lightcone/base";
-import type { LessonInput } from "@lightcone/lessons";
-import { type InputValue, toInputId } from "@lightcone/notebook/inputs";
+import type { LessonInput } from "@lightcone/mdx";
+import { type InputValue, toInputId } from "@lightcone/cells/inputs";
 import { isCut, isEdit, readLog } from "./edit-log.ts";
 import type { Json } from "./saved-work/work.ts";
 

@@ -1,6 +1,6 @@
 import { isObject } from "@lightcone/base";
 import { type Finding, readFinding } from "@lightcone/diagrams/findings";
-import { toTestId, hashText, type Receipt2 } from "@lightcone/notebook/exercises";
+import { toTestId, hashText, type Receipt2 } from "@lightcone/cells/exercises";
 import type { CellResult, CellSource } from "./result.ts";
 import type { Json } from "./saved-work/work.ts";
 import { gradedAnswers } from "./graded.ts";

@@ -1,5 +1,5 @@
 import { workMessages } from "@lightcone/base";
-import * as notebook from "@lightcone/notebook";
+import * as notebook from "@lightcone/cells";
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { settled } from "../../test/open-saved-work.ts";

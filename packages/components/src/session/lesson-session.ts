@@ -1,5 +1,5 @@
-import { toTestId } from "@lightcone/notebook/exercises";
-import { toInputId } from "@lightcone/notebook/inputs";
+import { toTestId } from "@lightcone/cells/exercises";
+import { toInputId } from "@lightcone/cells/inputs";
 import { cellJobs } from "./cell-jobs.ts";
 import { afterPause } from "./saved-work/page-life.ts";
 import { acceptedSource, referencesOf } from "./accepted.ts";

@@ -1,5 +1,5 @@
 /** The state of a lesson, a lab or a notebook in one tab: edits, runs, outputs, answers. `reduce.ts` changes it. */
-import type { LessonInput } from "@lightcone/lessons";
+import type { LessonInput } from "@lightcone/mdx";
 import type { CellResult, CellSource, CaughtName, Output } from "./result.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { StorageTrouble } from "./saved-work.ts";

@@ -1,7 +1,7 @@
 /** A lesson as its page has it: cells, inputs, exercises and questions. */
 import type { Translation } from "@lightcone/base";
-import type { LessonCell, LessonExercise, LessonInput, LessonQuestion } from "@lightcone/lessons";
-import { toTestId } from "@lightcone/notebook/exercises";
+import type { LessonCell, LessonExercise, LessonInput, LessonQuestion } from "@lightcone/mdx";
+import { toTestId } from "@lightcone/cells/exercises";
 import type { FormerLesson } from "./saved-work/former-work.ts";
 
 export type Lesson = {

@@ -1,5 +1,5 @@
 /** The scene that an exercise names. It runs the current answer, right or wrong. All functions are pure. */
-import { parseTestId, toTestId } from "@lightcone/notebook/exercises";
+import { parseTestId, toTestId } from "@lightcone/cells/exercises";
 import type { EndedRun, LessonState } from "./lesson-state.ts";
 import type { CellSource } from "./result.ts";
 

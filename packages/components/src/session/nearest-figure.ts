@@ -1,4 +1,4 @@
-import type { LessonCell } from "@lightcone/lessons";
+import type { LessonCell } from "@lightcone/mdx";
 import { isLocked } from "./accepted.ts";
 import type { Lesson } from "./lesson.ts";
 import type { LessonState } from "./lesson-state.ts";

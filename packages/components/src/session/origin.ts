@@ -1,6 +1,6 @@
 /** Whose code the output of a lesson's cell shows. All functions are pure. */
-import type { LessonCell } from "@lightcone/lessons";
-import { parseTestId, toTestId } from "@lightcone/notebook/exercises";
+import type { LessonCell } from "@lightcone/mdx";
+import { parseTestId, toTestId } from "@lightcone/cells/exercises";
 import { isLocked } from "./accepted.ts";
 import { handlerErrorsIn, handlerMistakes, isExpected, mistakeIn, type Mistake } from "./blame.ts";
 import type { Lesson } from "./lesson.ts";

@@ -1,7 +1,7 @@
 /** The cells that run again when an input changes. All functions are pure. */
-import type { LessonCell } from "@lightcone/lessons";
-import { parseTestId } from "@lightcone/notebook/exercises";
-import { parseInputId } from "@lightcone/notebook/inputs";
+import type { LessonCell } from "@lightcone/mdx";
+import { parseTestId } from "@lightcone/cells/exercises";
+import { parseInputId } from "@lightcone/cells/inputs";
 import { isInputChanged } from "./current-inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
 import { inputsShownBy, isAsWritten, shownOutput, sourceIn, viewOf } from "./shown-output.ts";

@@ -1,5 +1,5 @@
 /** Answers a changed input with an output that was recorded in advance, so that nothing has to run. */
-import { toInputId, parseInputId, type InputValue } from "@lightcone/notebook/inputs";
+import { toInputId, parseInputId, type InputValue } from "@lightcone/cells/inputs";
 import type { CellResult, CellSource } from "./result.ts";
 import { sourcesAsWritten } from "./environment.ts";
 import { valueOf } from "./inputs.ts";

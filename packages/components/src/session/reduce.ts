@@ -1,5 +1,5 @@
 /** How the state of a lesson changes when the reader acts or a cell runs. Pure: `reduce(state, action) -> state`. */
-import type { LessonCell, LessonInput } from "@lightcone/lessons";
+import type { LessonCell, LessonInput } from "@lightcone/mdx";
 import type { CellResult, CaughtName } from "./result.ts";
 import { edit } from "./saved-work/cell-steps.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";

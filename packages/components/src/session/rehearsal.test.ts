@@ -1,4 +1,4 @@
-import { toTestId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/cells/exercises";
 import { expect, test, vi } from "vitest";
 import { inputCells, inputs } from "../../test/examples/inputs.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";

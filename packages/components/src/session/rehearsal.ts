@@ -1,5 +1,5 @@
 /** The forecasts that warm the sandbox for a cell before the reader asks for anything. */
-import { parseInputId } from "@lightcone/notebook/inputs";
+import { parseInputId } from "@lightcone/cells/inputs";
 import type { Forecast } from "@lightcone/sandbox";
 import type { CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";

@@ -1,9 +1,9 @@
 /** The saved work, links, notebook and receipt of a reader of release 1.5.0. Some of the code imports `@lightcone/…`. */
-import { library } from "@lightcone/cell-library";
-import { openCourse, recordingsFolder } from "@lightcone/lessons/load";
-import { decodeLink } from "@lightcone/lessons/notebook";
-import { importNotebook } from "@lightcone/notebook-files/import";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { openCourse, recordingsFolder } from "@lightcone/mdx/load";
+import { decodeLink } from "@lightcone/mdx/notebook";
+import { importNotebook } from "../notebook-files/exchange/import-notebook.ts";
+import { executeChain } from "@lightcone/cells/runtime";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,6 +1,6 @@
 /** A reader has won the game of `cap` and edited its cell, before the servers' code moved into a cell of its own. */
-import { openCourse } from "@lightcone/lessons/load";
-import { replacedGamesIn } from "@lightcone/lessons/successors";
+import { openCourse } from "@lightcone/mdx/load";
+import { replacedGamesIn } from "@lightcone/mdx/successors";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";

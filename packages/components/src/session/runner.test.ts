@@ -1,4 +1,4 @@
-import * as notebook from "@lightcone/notebook";
+import * as notebook from "@lightcone/cells";
 import type { Sandbox } from "@lightcone/sandbox";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { playSandbox } from "../../test/play-sandbox.ts";

@@ -1,6 +1,6 @@
 /** Runs jobs in one sandbox, one at a time, and reports them to the store. The session says what a job is. */
-import { parseTestId } from "@lightcone/notebook/exercises";
-import type { Setting } from "@lightcone/notebook/input-values";
+import { parseTestId } from "@lightcone/cells/exercises";
+import type { Setting } from "@lightcone/cells/input-values";
 import type { EntryPointCode, Forecast, Sandbox } from "@lightcone/sandbox";
 import type { CellError, CellResult, CellSource, RunRequest, Shown } from "./result.ts";
 import type { Notebook } from "./chain.ts";

@@ -1,6 +1,6 @@
 /** What views need from the session of a page. Every page has a `Session`; the other types add what only some pages can do. */
-import type { LessonCell } from "@lightcone/lessons";
-import type { InputValue } from "@lightcone/notebook/inputs";
+import type { LessonCell } from "@lightcone/mdx";
+import type { InputValue } from "@lightcone/cells/inputs";
 import type { Shown } from "./result.ts";
 import type { Lesson } from "./lesson.ts";
 import type { Plays } from "./play/plays.ts";

@@ -2,7 +2,7 @@
  * Which output a cell shows, and whether it belongs to the code on the screen. The code of a cell is its own text, the
  * code that it uses from other cells, and the values of the inputs. All functions are pure.
  */
-import { parseInputId } from "@lightcone/notebook/inputs";
+import { parseInputId } from "@lightcone/cells/inputs";
 import type { CellError, CellSource } from "./result.ts";
 import { isEdited } from "./saved-work/cell-work.ts";
 import { acceptedSource } from "./accepted.ts";

@@ -1,5 +1,5 @@
 /** A correct answer can run out of time on a busy computer, so a second check of the same code gets longer. */
-import { parseTestId, hashText } from "@lightcone/notebook/exercises";
+import { parseTestId, hashText } from "@lightcone/cells/exercises";
 import type { CellResult, RunRequest } from "./result.ts";
 
 /** The `lightcone` command waits just as long for progress. */

@@ -1,4 +1,4 @@
-import { findLanguageHints } from "@lightcone/notebook/habits";
+import { findLanguageHints } from "@lightcone/cells/habits";
 import { expect, test } from "vitest";
 import { withCallers } from "./with-callers.ts";
 

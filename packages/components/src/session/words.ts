@@ -1,6 +1,6 @@
 import { isEnglish, type MessageArguments, cellMessages, translator, type Translator } from "@lightcone/base";
-import { parseTestId } from "@lightcone/notebook/exercises";
-import { parseInputId } from "@lightcone/notebook/inputs";
+import { parseTestId } from "@lightcone/cells/exercises";
+import { parseInputId } from "@lightcone/cells/inputs";
 import type { CellError, CellResult } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";

@@ -1,4 +1,4 @@
-import * as notebook from "@lightcone/notebook";
+import * as notebook from "@lightcone/cells";
 import { expect, test, vi } from "vitest";
 import { inputCells, inputs } from "../../test/examples/inputs.ts";
 import { openLesson } from "../../test/open-lesson.ts";

@@ -1,5 +1,5 @@
 /** A lesson's page knows the order of the author's cells, so a reader who changes no code never needs the parser. */
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import { isChanged, type Notebook, type WrittenOrder } from "./chain.ts";
 import type { SeenSource } from "./environment.ts";
 import type { Lesson } from "./lesson.ts";

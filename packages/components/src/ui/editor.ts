@@ -1,4 +1,4 @@
-import type { Place } from "@lightcone/notebook/patterns";
+import type { Place } from "@lightcone/cells/patterns";
 import type { EntryPoints } from "../session/entry-points/entry-points.ts";
 import type { CellSource } from "../session/result.ts";
 

@@ -1,6 +1,6 @@
 /** Forced colors remove backgrounds and shadows. A state is visible if it changes the pixels of its element. */
-import { library } from "@lightcone/cell-library";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { executeChain } from "@lightcone/cells/runtime";
 import type { Locator } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";

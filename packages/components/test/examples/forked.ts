@@ -1,6 +1,6 @@
 import type { Execution, ForkQuestion, SeedsQuestion } from "@lightcone/diagrams/executions";
 import type { Shown } from "../../src/session/result.ts";
-import { greeting } from "@lightcone/notebook-files/test/greeting";
+import { greeting } from "../notebook-files/greeting.ts";
 
 const [toB, toC] = greeting.envelopes;
 const [a, b, c, , , patience, crash] = greeting.events;

@@ -1,4 +1,4 @@
-import type { LessonInput } from "@lightcone/lessons";
+import type { LessonInput } from "@lightcone/mdx";
 import { cellOf } from "./lesson.ts";
 
 const position = { line: 1, column: 1 };

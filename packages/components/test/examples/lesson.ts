@@ -1,6 +1,6 @@
-import type { LessonCell } from "@lightcone/lessons";
+import type { LessonCell } from "@lightcone/mdx";
 
-export { failure, resultOf, valueOf } from "@lightcone/notebook-files/test/results";
+export { failure, resultOf, valueOf } from "../notebook-files/results.ts";
 
 export const cellOf = (id: string, source: string): LessonCell => ({
   id,

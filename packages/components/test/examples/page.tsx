@@ -1,5 +1,5 @@
 import { Cell, Notebook } from "../../src/index.ts";
-import type { LessonCell } from "@lightcone/lessons";
+import type { LessonCell } from "@lightcone/mdx";
 
 const cell: LessonCell = {
   id: "answer",

@@ -1,5 +1,5 @@
 /** A lesson with a story and a game that exercises name, and a game with an older second round. */
-import { createInputCell } from "@lightcone/notebook/inputs";
+import { createInputCell } from "@lightcone/cells/inputs";
 import { cellOf } from "./lesson.ts";
 
 export const answerWith = (copies: number | string, name = "copies") => `const ${name} = () => ${copies};`;

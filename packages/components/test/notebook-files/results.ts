@@ -1,4 +1,4 @@
-import type { CellError, CellResult, Output } from "@lightcone/runtime";
+import type { CellError, CellResult, Output } from "@lightcone/cells/runtime";
 
 export const valueOf = (text: string): Output => ({ kind: "value", text });
 

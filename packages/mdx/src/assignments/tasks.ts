@@ -1,5 +1,5 @@
 import { siteMessages, type Translation, translator } from "@lightcone/base";
-import { labAnswer, toLabSlug, type DrillTerms } from "@lightcone/notebook/exercises";
+import { labAnswer, toLabSlug, type DrillTerms } from "@lightcone/cells/exercises";
 import type { Assignment, LessonDrill, LessonExercise, LessonIR } from "../model/ir.ts";
 import type { Lab, LabStage } from "../labs/types.ts";
 

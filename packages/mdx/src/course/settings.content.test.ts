@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { loadWhole, openCourse, settingWarnings } from "../load.ts";
 
 const builtIn = join(import.meta.dirname, "../../../../content");
-const template = join(import.meta.dirname, "../../../cli/template");
+const template = join(import.meta.dirname, "../../../../apps/cli/template");
 const lessonFile = "lessons/first-lesson/lesson.mdx";
 const sample = readFileSync(join(template, "course", lessonFile), "utf8");
 const exercises = { "first-lesson/patient-enough": 1 };

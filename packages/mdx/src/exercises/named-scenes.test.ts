@@ -1,4 +1,4 @@
-import { createAnswerRequest, createNotebook } from "@lightcone/notebook";
+import { createAnswerRequest, createNotebook } from "@lightcone/cells";
 import { expect, test } from "vitest";
 import { parseLesson } from "../lesson/parse-lesson.ts";
 import { ancestorsOf, exerciseTest, piecesOf } from "../model/lesson-code.ts";

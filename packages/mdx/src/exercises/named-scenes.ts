@@ -1,5 +1,5 @@
 /** Joins exercises with the scenes that they name. */
-import { createNotebook, parseCell } from "@lightcone/notebook";
+import { createNotebook, parseCell } from "@lightcone/cells";
 import { didYouMean, typosBetween } from "../diagnostics/nearest.ts";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
+import { adviseRenaming, isFormerName } from "@lightcone/cells/former-names";
 
 /** An item of `imports`: a module that an answer may import, perhaps with some of its names. `hint` is for any other value. */
 export const permitSchema = (hint: string) =>

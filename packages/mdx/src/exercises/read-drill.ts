@@ -1,5 +1,5 @@
-import { maskCommentsAndLiterals } from "@lightcone/notebook";
-import { hashText } from "@lightcone/notebook/exercises";
+import { maskCommentsAndLiterals } from "@lightcone/cells";
+import { hashText } from "@lightcone/cells/exercises";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import type { ExerciseFiles } from "../model/exercises.ts";
 import { drillSchema, readBySchema } from "./schemas.ts";

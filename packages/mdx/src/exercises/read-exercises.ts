@@ -1,4 +1,4 @@
-import { createNotebook } from "@lightcone/notebook";
+import { createNotebook } from "@lightcone/cells";
 import { visit } from "unist-util-visit";
 import { codeBlocksOf } from "../components/read-imports.ts";
 import { readDrill } from "./read-drill.ts";

@@ -1,6 +1,6 @@
 /** An exercise that names a scene has no test of its own: the scene's code is its test. */
-import { parseCell } from "@lightcone/notebook";
-import { opponentModule } from "@lightcone/notebook/module-names";
+import { parseCell } from "@lightcone/cells";
+import { opponentModule } from "@lightcone/cells/module-names";
 
 /**
  * The code that judges the run at the end of a scene; null if the scene does not end in an expression. Its lines are those of the

@@ -1,5 +1,5 @@
 /** A starter takes the place of the solution in a graded exercise and in a named scene, so its names must fit the lesson. */
-import { createNotebook, parseCell } from "@lightcone/notebook";
+import { createNotebook, parseCell } from "@lightcone/cells";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
 

@@ -1,5 +1,5 @@
 /** The `ts` examples of a guide are the cells of its page. */
-import { maskCommentsAndLiterals, createNotebook, parseCell } from "@lightcone/notebook";
+import { maskCommentsAndLiterals, createNotebook, parseCell } from "@lightcone/cells";
 import { slugOf } from "../text/headings.ts";
 import { textOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";

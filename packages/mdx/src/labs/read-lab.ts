@@ -1,4 +1,4 @@
-import { collectFiles, readModule, type FileProblem } from "@lightcone/notebook/labs";
+import { collectFiles, readModule, type FileProblem } from "@lightcone/cells/labs";
 import type { CourseFolder } from "../files/course-folder.ts";
 import { readTexts } from "../files/course-texts.ts";
 import { asideWarnings, hintProblems } from "../exercises/hint-problems.ts";

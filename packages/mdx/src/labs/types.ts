@@ -1,4 +1,4 @@
-import type { LabTests } from "@lightcone/notebook/exercises";
+import type { LabTests } from "@lightcone/cells/exercises";
 import type { Linked } from "../model/addresses.ts";
 import type { ExerciseSource, RightAnswer } from "../model/exercises.ts";
 import type { Reuse } from "../model/reuse.ts";

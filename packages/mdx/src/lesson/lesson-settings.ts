@@ -1,5 +1,5 @@
 /** Finds the attributes of elements and cells that have no effect. */
-import { maskCommentsAndLiterals, maskComments } from "@lightcone/notebook";
+import { maskCommentsAndLiterals, maskComments } from "@lightcone/cells";
 import { visit } from "unist-util-visit";
 import type { ExerciseFiles } from "../model/exercises.ts";
 import { defaults } from "../text/cell-attributes.ts";

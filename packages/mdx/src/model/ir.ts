@@ -1,6 +1,6 @@
 /** The parsed lesson, which the site and the `lightcone` command use instead of the MDX text. */
 import type { Translation } from "@lightcone/base";
-import type { DrillTerms } from "@lightcone/notebook/exercises";
+import type { DrillTerms } from "@lightcone/cells/exercises";
 import type { LessonComponents } from "./components.ts";
 import type { LessonRepair } from "./repair.ts";
 import type { LessonExercise, LessonQuestion } from "./exercises.ts";

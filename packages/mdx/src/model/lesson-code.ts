@@ -1,5 +1,5 @@
-import { createInputCell, createNotebook, type ExerciseTest, type PublishedCode } from "@lightcone/notebook";
-import type { Piece } from "@lightcone/notebook/exercises";
+import { createInputCell, createNotebook, type ExerciseTest, type PublishedCode } from "@lightcone/cells";
+import type { Piece } from "@lightcone/cells/exercises";
 import type { LessonExercise, LessonIR } from "./ir.ts";
 
 /** All code of a lesson: first the inputs, then cells and solutions in the order of the text. */

@@ -1,6 +1,6 @@
 /** Decides which outputs, repairs and modules a site may publish. A build and the visitors of `dev` get the same answers. */
-import { maskComments } from "@lightcone/notebook";
-import { isCourseModule } from "@lightcone/notebook/module-names";
+import { maskComments } from "@lightcone/cells";
+import { isCourseModule } from "@lightcone/cells/module-names";
 import type { LessonIR } from "./ir.ts";
 import { publishedSolution } from "./lesson-code.ts";
 

@@ -1,7 +1,7 @@
 /** Where the parts of a renamed or split lesson are today. All functions are pure. */
 import { escapeId } from "@lightcone/base";
-import { parseCell } from "@lightcone/notebook";
-import { toInputId } from "@lightcone/notebook/inputs";
+import { parseCell } from "@lightcone/cells";
+import { toInputId } from "@lightcone/cells/inputs";
 import { findSuccessors, textsOf } from "./contents.ts";
 import type { Course, LessonCell, LessonIR } from "./ir.ts";
 

@@ -1,4 +1,4 @@
-import { createInputCell, toInputId, createNotebook } from "@lightcone/notebook";
+import { createInputCell, toInputId, createNotebook } from "@lightcone/cells";
 import { placeInputs } from "../text/input-places.ts";
 import type { LessonCell, LessonInput } from "../model/ir.ts";
 import type { NotebookDocument } from "./types.ts";

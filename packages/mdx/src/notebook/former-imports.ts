@@ -1,4 +1,4 @@
-import { renameImports } from "@lightcone/notebook/former-names";
+import { renameImports } from "@lightcone/cells/former-names";
 import type { NotebookDocument } from "./types.ts";
 
 /** A stored notebook whose cells import modules by today's names. */

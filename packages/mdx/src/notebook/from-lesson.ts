@@ -1,5 +1,5 @@
 /** Makes a notebook from a lesson, for "Open in notebook". */
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 import { mentionsAsText, type Mentioned } from "../exercises/mentions-as-text.ts";
 import { targetKey } from "../model/addresses.ts";
 import type { LessonExercise, LessonIR, LessonQuestion } from "../model/ir.ts";

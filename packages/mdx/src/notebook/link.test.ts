@@ -1,6 +1,6 @@
 import { strToU8 } from "fflate";
 import { expect, test } from "vitest";
-import { hashText } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/cells/exercises";
 import { code, ring, slider, text } from "./fixtures/blocks.ts";
 import { dictionary } from "./link-dictionary.ts";
 import { linkOf } from "./link.ts";

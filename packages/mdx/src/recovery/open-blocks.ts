@@ -3,7 +3,7 @@
  * code for prose, so this file reads lines instead of a tree.
  */
 import { closesFence } from "@lightcone/base";
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 import { atStart, openFormula, type Words } from "../text/markdown-marks.ts";
 import { readCells } from "../text/cells.ts";
 import { parseMarkdown } from "../text/tree.ts";

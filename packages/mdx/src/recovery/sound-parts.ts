@@ -1,5 +1,5 @@
 /** Chooses the code of a broken lesson that can be checked without messages that follow from the known mistakes. */
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
 import type { ExerciseFiles } from "../model/exercises.ts";

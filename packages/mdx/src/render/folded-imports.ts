@@ -1,4 +1,4 @@
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 
 /** The imports at the top of a cell, and the types that follow them without a blank line. */
 export function foldedImports(source: string): { lines: number; hasTypes: boolean } | undefined {

@@ -1,5 +1,5 @@
 /** The combinations of inputs for which a cell with `record=choices` is recorded in advance. */
-import { toInputId, type InputValue } from "@lightcone/notebook/inputs";
+import { toInputId, type InputValue } from "@lightcone/cells/inputs";
 import { ancestorsOf } from "../model/lesson-code.ts";
 import type { LessonCell, LessonInput, LessonIR, LessonProblem } from "../model/ir.ts";
 

@@ -4,7 +4,7 @@ import {
   toInputId,
   createNotebook,
   parseCell,
-} from "@lightcone/notebook";
+} from "@lightcone/cells";
 import type { LessonCell, LessonExercise, LessonInput } from "../model/ir.ts";
 
 /**

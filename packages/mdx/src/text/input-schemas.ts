@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 
 const text = (hint: string) =>
   z.string({ error: hint }).refine((value) => value.trim() !== "", { error: hint });

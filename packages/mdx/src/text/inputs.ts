@@ -1,4 +1,4 @@
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 import { visit } from "unist-util-visit";
 import { inBraces, isComputed, readElement, type Attributes, type MdxElement } from "./elements.ts";
 import { inputSchemas, isInputElement } from "./input-schemas.ts";

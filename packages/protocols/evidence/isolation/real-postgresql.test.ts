@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { type LevelName, runSchedule } from "../../src/isolation/index.ts";
 
-const folder = new URL("../../../recorder/recorded/postgres/notes/", import.meta.url);
+const folder = new URL("../../../tools/recorder/recorded/postgres/notes/", import.meta.url);
 
 type Notes = { readonly level: string; readonly transcript?: readonly string[] };
 const scripts = readdirSync(folder)

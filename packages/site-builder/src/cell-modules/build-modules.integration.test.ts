@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { namesOf } from "./build-modules.ts";
 import { type ModuleSources, sourcesOf } from "./module-sources.ts";
 
-const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/cell-library"));
+const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/cells/library"));
 
 const bundlerResolution = 100;
 const provided = "declare function show(value: unknown, caption?: string): void;";

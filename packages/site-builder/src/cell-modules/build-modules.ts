@@ -2,6 +2,7 @@
  * Builds what a page loads for each entry point that a cell imports: the code for the sandbox, and the sources for the editor.
  * `doors.json` has their addresses; at first a page needs only this file.
  */
+import { opponentModule, toWorkspaceName } from "@lightcone/cells/module-names";
 import { bundleEntryPoint } from "@lightcone/sandbox/bundle";
 import { build } from "esbuild";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -14,7 +15,6 @@ import { withSharedSources } from "./shared-sources.ts";
 import { referenceOf } from "../reference/extract.ts";
 import { site } from "../folders.ts";
 import { hashOf } from "./module-index.ts";
-import { opponent, workspaceName } from "./workspace-names.ts";
 
 const { resolve: locate } = createRequire(import.meta.url);
 
@@ -26,7 +26,7 @@ const core = ["lightcone/simulation", "lightcone/simulation/parts"];
  * @param options `dev`: readable code instead of minified code
  */
 export async function buildModules({ outDir, dev = false }: { outDir: string; dev?: boolean }) {
-  const names = await namesOf(locate("@lightcone/cell-library"));
+  const names = await namesOf(locate("@lightcone/cells/library"));
   await mkdir(join(outDir, "doors"), { recursive: true });
 
   /** Writes a file and returns its address with a hash of its content. */
@@ -36,9 +36,9 @@ export async function buildModules({ outDir, dev = false }: { outDir: string; de
   };
   const write = async ([name, { files, needs }]: [string, ModuleSources]) => {
     const path = `doors/${name.replace("lightcone/", "").replaceAll("/", "-")}`;
-    const isCode = name === opponent || (names.includes(name) && !core.includes(name));
+    const isCode = name === opponentModule || (names.includes(name) && !core.includes(name));
     const code = isCode
-      ? await bundleEntryPoint({ entryPoint: workspaceName(name), core, resolveDir: site, dev })
+      ? await bundleEntryPoint({ entryPoint: toWorkspaceName(name), core, resolveDir: site, dev })
       : null;
     return [
       name,
@@ -50,7 +50,11 @@ export async function buildModules({ outDir, dev = false }: { outDir: string; de
       },
     ];
   };
-  const sources = new Map(withSharedSources(await sourcesOf(names))).set(opponent, { files: {}, needs: [] });
+  // Cells cannot import the opponent, so the editor needs no sources of it.
+  const sources = new Map(withSharedSources(await sourcesOf(names))).set(opponentModule, {
+    files: {},
+    needs: [],
+  });
   const modules = Object.fromEntries(await Promise.all([...sources].map(write)));
   const program = programOf(names);
   const exported = await put(

@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
+import { removeAfterExit } from "@lightcone/mdx/remove-after-exit";
 import { compiled } from "../folders.ts";
 import { hashOf, type ModuleIndex } from "./module-index.ts";
 

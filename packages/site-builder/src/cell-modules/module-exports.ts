@@ -3,7 +3,7 @@ import type { Program, TypeChecker, Symbol as TsSymbol } from "typescript";
 import { ts } from "./compiler.ts";
 import { stripInternalExports } from "./internal-exports.ts";
 import { provided, providedFile } from "./provided.ts";
-import { locateModule } from "./workspace-names.ts";
+import { locateModule } from "./locate-module.ts";
 
 /** `says`: the first sentence of its comment */
 export type Exported = { name: string; isType: boolean; says: string };

@@ -8,7 +8,7 @@ import { readFile } from "node:fs/promises";
 import { dirname, join, posix, relative, resolve, sep } from "node:path";
 import { ts } from "./compiler.ts";
 import { stripInternalExports } from "./internal-exports.ts";
-import { locateModule } from "./workspace-names.ts";
+import { locateModule } from "./locate-module.ts";
 
 /** Third-party packages that appear in no exported type, so the editor does not need them. */
 const wrapped = ["immer"];

@@ -1,5 +1,5 @@
 import { join, sep } from "node:path";
-import { consoleDeclaration, webGlobalTypes } from "@lightcone/lessons/web-globals";
+import { consoleDeclaration, webGlobalTypes } from "@lightcone/mdx/web-globals";
 import { site } from "../folders.ts";
 
 /** The name under which TypeScript reads `provided`. No such file exists. */

@@ -1,7 +1,7 @@
 /** Monaco's TypeScript with the root module, while it has only the sources of the simulator. */
 import { importBundled } from "@lightcone/config/import-bundled";
-import { untypedProtocols } from "@lightcone/lessons/lenient-types";
-import { generateRootSource } from "@lightcone/notebook/root-module";
+import { untypedProtocols } from "@lightcone/mdx/lenient-types";
+import { generateRootSource } from "@lightcone/cells/root-module";
 import { beforeAll, expect, test } from "vitest";
 import { sourcesOf } from "./module-sources.ts";
 

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { CourseList } from "@lightcone/mdx/load";
 import { frontPage, missingPage } from "../html/front-page.ts";
 import { compressFolder } from "./compress.ts";
 import { headerRules, type Rule } from "./headers.ts";

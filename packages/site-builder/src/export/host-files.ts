@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, posix, relative } from "node:path";
-import { decodeText } from "@lightcone/lessons/load";
+import { decodeText } from "@lightcone/mdx/load";
 
 /** A course may already have a folder `public` or `static`, which an upgrade must not begin to publish. */
 export const HOST_FILES = "host-files";

@@ -1,7 +1,7 @@
 /** The build of one course. An export writes all of its files, and a preview writes those that a browser asks for. */
 import { cp } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { openCourseModules, type Modules } from "../cell-modules/course-modules.ts";
 import { describeOmitted, selectPublishedModules } from "../cell-modules/published-modules.ts";
 import { compiled } from "../folders.ts";

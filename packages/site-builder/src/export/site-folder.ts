@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { cp, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
+import { removeAfterExit } from "@lightcone/mdx/remove-after-exit";
 import { clearSite, MARKERS } from "./clear-site.ts";
 import { formatSiteHeaders, type Rule } from "./headers.ts";
 import { addHostFiles, HOST_FILES, misplacedFileWarnings } from "./host-files.ts";

@@ -1,6 +1,6 @@
 /** The two pages of a site with several courses that belong to no course. They use the styles of the first course. */
 import { escapeHtml, plural } from "@lightcone/base";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { CourseList } from "@lightcone/mdx/load";
 import { inlineScripts, pagePolicy, withPolicy } from "./policy.ts";
 
 /**

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { sourceModules } from "@lightcone/notebook/root-module";
+import { sourceModules } from "@lightcone/cells/root-module";
 import { expect, onTestFinished, test } from "vitest";
 import { filesOf, type Manifest, manifestIn } from "../service-worker/manifest.ts";
 import { prepareOffline } from "./manifests.ts";

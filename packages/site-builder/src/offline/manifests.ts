@@ -1,7 +1,7 @@
 /** Makes an export work offline: each page gets a manifest of its files, and the script that reports its visit. */
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { elementFor } from "@lightcone/lessons/media-element";
+import { elementFor } from "@lightcone/mdx/media-element";
 import { underBasePath } from "../html/base-path.ts";
 import { readChunks } from "./chunks.ts";
 import { offlinePage } from "./offline-page.ts";

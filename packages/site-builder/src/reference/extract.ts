@@ -8,7 +8,7 @@ import { headerOf } from "./comments.ts";
 import { describe } from "./describe.ts";
 import { withImports } from "./example-imports.ts";
 import type { EntryPoint } from "./model.ts";
-import { locateModule } from "../cell-modules/workspace-names.ts";
+import { locateModule } from "../cell-modules/locate-module.ts";
 
 type Found = { module: string | null; slug: string; symbols: Map<string, TsSymbol> };
 

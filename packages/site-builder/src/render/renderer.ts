@@ -3,7 +3,7 @@ import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/mdx";
 import { compiled } from "../folders.ts";
 import { requestPage } from "./request-page.ts";
 

@@ -1,6 +1,6 @@
 /** Receives the requests with which an author's page reads and saves code. Nobody else may send them. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { BlockAnswer } from "@lightcone/lessons/blocks";
+import type { BlockAnswer } from "@lightcone/mdx/blocks";
 import { howToGetAccess, type Access } from "./access.ts";
 
 /** Gets the JSON of a request, which may be anything. */

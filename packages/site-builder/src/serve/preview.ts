@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
+import { removeAfterExit } from "@lightcone/mdx/remove-after-exit";
 import { compressFile, isWorthCompressing, qualities } from "../export/compress.ts";
 import { openBuild, type BuildOptions } from "../export/open-build.ts";
 import { oncePerKey } from "../once.ts";

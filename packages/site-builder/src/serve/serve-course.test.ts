@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { get, type IncomingMessage, type OutgoingHttpHeaders } from "node:http";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { CourseList } from "@lightcone/mdx/load";
 import { createToken } from "./access.ts";
 import type { Served } from "./local-server.ts";
 import { serveCourse, type ServedCourse } from "./serve-course.ts";

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { CourseList } from "@lightcone/lessons/load";
+import type { CourseList } from "@lightcone/mdx/load";
 import { frontPage } from "../html/front-page.ts";
 import { createAccess } from "./access.ts";
 import { refuseGuest } from "./guest-site.ts";

@@ -1,9 +1,17 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { basename, join } from "node:path";
 import type { Checkout } from "./part.ts";
 
-export const workspace = join(import.meta.dirname, "../../..");
+export const workspace = join(import.meta.dirname, "../../../..");
 
 /** Code in this folder finds the third-party packages of the workspace. */
 export const cacheOf = (repository: string) => join(repository, "node_modules/.cache/lightcone/bench");
@@ -32,11 +40,16 @@ export function checkOut(name: string, cwd = workspace): Checkout | string {
   return { name, root };
 }
 
+/** The command of a checkout, wherever that commit has it. */
+export const locateCommand = (root: string): string =>
+  join(root, JSON.parse(readFileSync(join(root, "package.json"), "utf8")).bin.lightcone);
+
 /** Makes the names of the projects in `root` refer to their folders. */
 export function linkProjects(root: string): void {
   const scope = join(root, "node_modules/@lightcone");
   mkdirSync(scope, { recursive: true });
-  const projects = [join(root, "apps"), join(root, "packages")]
+  const projects = ["apps", "packages", "packages/tools"]
+    .map((folder) => join(root, folder))
     .filter(existsSync)
     .flatMap((parent) => readdirSync(parent).map((name) => join(parent, name)));
   for (const folder of [...projects, join(root, "content")].filter(existsSync))

@@ -1,8 +1,8 @@
 /** The parts that measure the course take too long for CI. These tests fail when a lesson changes under them. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { textsOf } from "@lightcone/lessons";
-import { openCourse } from "@lightcone/lessons/load";
+import { textsOf } from "@lightcone/mdx";
+import { openCourse } from "@lightcone/mdx/load";
 import { expect, test } from "vitest";
 import { workspace } from "./checkout.ts";
 import { cellJobs } from "./course/requests.ts";

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 // Generates the lists of protocols from the folders of `packages/protocols`: entry points, claims and runs.
-//   node packages/config/bin/registries.mjs          lists the files that are out of date
-//   node packages/config/bin/registries.mjs --write  writes them (npm run generate)
+//   node packages/tools/config/bin/registries.mjs          lists the files that are out of date
+//   node packages/tools/config/bin/registries.mjs --write  writes them (npm run generate)
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const packageFolder = fileURLToPath(new URL("../../protocols", import.meta.url));
+const packageFolder = fileURLToPath(new URL("../../../protocols", import.meta.url));
 
 /** The protocols that have this file, in alphabetical order. */
 const protocolsWith = (/** @type {string} */ folder, /** @type {string} */ file) =>
@@ -48,7 +48,9 @@ export function listModule(what, about, names) {
 export function withEntryPoints(manifest, names) {
   const parsed = JSON.parse(manifest);
   const protocols = names.map((name) => [`./${name}`, `./src/${name}/index.ts`]);
-  const others = Object.entries(parsed.exports).filter(([, file]) => !file.endsWith("/index.ts"));
+  const others = Object.entries(parsed.exports).filter(
+    ([, file]) => !/^\.\/src\/[^/]+\/index\.ts$/.test(file),
+  );
   const [first = [], ...rest] = others;
   const exports = Object.fromEntries([
     first,

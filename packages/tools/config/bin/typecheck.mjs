@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { layers } from "../layers.mjs";
 
-const root = fileURLToPath(new URL("../../..", import.meta.url));
+const root = fileURLToPath(new URL("../../../..", import.meta.url));
 const cache = join(root, "node_modules/.cache/lightcone/types");
 const compiler = dirname(createRequire(import.meta.url).resolve("typescript-native/package.json"));
 

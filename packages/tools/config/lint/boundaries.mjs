@@ -6,7 +6,7 @@ import { importableLayers, layerOf } from "../layers.mjs";
 
 /** @import { ESTree } from "@oxlint/plugins" */
 
-const root = fileURLToPath(new URL("../../..", import.meta.url));
+const root = fileURLToPath(new URL("../../../..", import.meta.url));
 const require = createRequire(import.meta.url);
 
 /** Checks imports against `layers.mjs` and package.json. The option `allow` exempts those with one of its prefixes. */
@@ -76,7 +76,7 @@ function packageProblem(file, specifier) {
       return `Import an entry point of ${name}. The \`exports\` of its package.json list them.`;
     const allowed = layer ? importableLayers(layer.name, { development: !isSource }) : ["config"];
     if (!allowed.includes(target))
-      return `This file may not import ${name}. packages/config/layers.mjs allows: ${allowed.join(", ") || "nothing"}.`;
+      return `This file may not import ${name}. packages/tools/config/layers.mjs allows: ${allowed.join(", ") || "nothing"}.`;
   }
   // Tests get their tools through `config`.
   if (isSource && !declares(layer.folder, name))

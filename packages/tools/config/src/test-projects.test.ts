@@ -11,8 +11,8 @@ test.each([
   ["content/test/a.test.ts", "content"],
   ["packages/components/src/a.manual.test.tsx", "manual"],
   ["packages/authoring/test/manual/a.test.ts", "manual"],
-  ["packages/config/src/a.test.ts", "repository"],
-  ["packages/config/src/a.browser.test.ts", "browser"],
+  ["packages/tools/config/src/a.test.ts", "repository"],
+  ["packages/tools/config/src/a.browser.test.ts", "browser"],
 ])("%s belongs only to the project %s", (path, project) => {
   const matches = (pattern) => posix.matchesGlob(path, pattern);
   const owners = testProjects.filter(

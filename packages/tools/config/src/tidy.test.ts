@@ -24,10 +24,12 @@ const rules = {
 const files = workspaceFiles();
 
 // The command is a later layer, so only this test reads its help.
-const { helpFor } = await import(/* @vite-ignore */ join(import.meta.dirname, "../../cli/src/help.ts"));
+const { helpFor } = await import(
+  /* @vite-ignore */ join(import.meta.dirname, "../../../../apps/cli/src/help.ts")
+);
 
 test("the checks get the files of the workspace", () => {
-  expect(files.map(({ path }) => path)).toContain("packages/config/src/tidy.test.ts");
+  expect(files.map(({ path }) => path)).toContain("packages/tools/config/src/tidy.test.ts");
 });
 
 describe("the workspace is tidy:", () => {

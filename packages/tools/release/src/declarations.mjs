@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, posix, relative, sep } from "node:path";
-import { declarationsOf, entryPoints, inPackage, modulesOf } from "@lightcone/cli/entry-points";
+import { declarationsOf, entryPoints, modulesOf } from "@lightcone/cli/entry-points";
 import { commandLayers } from "@lightcone/cli/sources";
 import { made, root } from "./places.mjs";
 
@@ -30,10 +30,10 @@ const drafts = join(root, "node_modules/.cache/lightcone");
  * @type {Readonly<Record<string, string>>}
  */
 const replaced = {
-  "packages/cli/src/site/site.ts": `/** The site builder, which only the commands use. */
+  "apps/cli/src/site/site.ts": `/** The site builder, which only the commands use. */
 export type Site = object;
 `,
-  "packages/lessons/src/model/tree.ts": `/** The syntax tree of a lesson's text, in the format "mdast". */
+  "packages/mdx/src/model/tree.ts": `/** The syntax tree of a lesson's text, in the format "mdast". */
 export type Tree = { readonly type: "root"; readonly children: readonly { readonly type: string }[] };
 `,
 };
@@ -121,14 +121,14 @@ function compile({ sources, modules, draft, options }) {
     ...options,
   };
   const files = sources.map((source) => join(root, source));
-  const preset = join(root, "packages/config/tsconfig/node.json");
+  const preset = join(root, "packages/tools/config/tsconfig/node.json");
   writeFileSync(settings, JSON.stringify({ extends: preset, compilerOptions, files }));
   execFileSync(process.execPath, [compiler, "-p", settings], { stdio: "inherit" });
 }
 
 /** The path in a folder of the package. Creates its parent. @param {string} folder @param {string} path */
 function placeOf(folder, path) {
-  const place = join(folder, inPackage(path));
+  const place = join(folder, path);
   mkdirSync(dirname(place), { recursive: true });
   return place;
 }

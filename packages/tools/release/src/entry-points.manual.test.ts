@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { names as namesForCells } from "@lightcone/cell-library";
-import { declarationsOf, entryPoints, inPackage, specifierOf } from "@lightcone/cli/entry-points";
+import { names as namesForCells } from "@lightcone/cells/library";
+import { declarationsOf, entryPoints, specifierOf } from "@lightcone/cli/entry-points";
 import { expect, onTestFinished, test } from "vitest";
 import { root } from "./places.mjs";
 
@@ -32,7 +32,7 @@ test("an editor finds the types of all entry points, and suggests them", { tags:
   }
   write("node_modules/lightcone/package.json", readFileSync(join(root, "package.json"), "utf8"));
   for (const { source } of points)
-    write(`node_modules/lightcone/dist/types/${inPackage(declarationsOf(source))}`, "export {};");
+    write(`node_modules/lightcone/dist/types/${declarationsOf(source)}`, "export {};");
   const imports = published.map((name, i) => `import * as module${i} from "${name}";`);
   const unfinished = 'import {} from "lightcone/';
   write("all.mts", imports.join("\n"));

@@ -38,8 +38,11 @@ const replaced = new Map(
   [
     ["packages/site-builder/src/folders.ts", "site-folders.ts"],
     ["packages/authoring/src/course/folders.ts", "cli-folders.ts"],
-    ["packages/cli/src/folders.ts", "cli-folders.ts"],
-  ].map(([path = "", name = ""]) => [join(root, path), join(root, "packages/release/src/installed", name)]),
+    ["apps/cli/src/folders.ts", "cli-folders.ts"],
+  ].map(([path = "", name = ""]) => [
+    join(root, path),
+    join(root, "packages/tools/release/src/installed", name),
+  ]),
 );
 
 /** @param {import("esbuild").PluginBuild} build */

@@ -1,21 +1,14 @@
 // @ts-check
 /**
  * Generates the parts of the root's `package.json` that list modules or versions.
- *     node packages/release/src/manifest.mjs          says whether they are up to date
- *     node packages/release/src/manifest.mjs --write  writes them (npm run generate)
+ *     node packages/tools/release/src/manifest.mjs          says whether they are up to date
+ *     node packages/tools/release/src/manifest.mjs --write  writes them (npm run generate)
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import {
-  builtNameOf,
-  declarationsOf,
-  entryPoints,
-  inPackage,
-  isProtocol,
-  subpathOf,
-} from "@lightcone/cli/entry-points";
+import { builtNameOf, declarationsOf, entryPoints, isProtocol, subpathOf } from "@lightcone/cli/entry-points";
 import { root } from "./places.mjs";
 
 const { resolve } = createRequire(import.meta.url);
@@ -38,7 +31,7 @@ export function currentManifest(text) {
       const { name, source } = isProtocol(point)
         ? { name: "protocols/*", source: "packages/protocols/src/*/index.ts" }
         : point;
-      const types = `./dist/types/${inPackage(declarationsOf(source))}`;
+      const types = `./dist/types/${declarationsOf(source)}`;
       return [subpathOf(name), { types, default: `./dist/lib/${builtNameOf(name)}.mjs` }];
     }),
   );

@@ -75,4 +75,4 @@ export async function copyCourse() {
 }
 
 /** Copies the files of new courses, lessons and exercises. */
-export const copyTemplate = () => cp(join(root, "packages/cli/template"), made.template, { recursive: true });
+export const copyTemplate = () => cp(join(root, "apps/cli/template"), made.template, { recursive: true });

@@ -17,7 +17,7 @@ export async function shortenMap(file) {
   /** @type {Set<number>} */
   const readable = new Set();
   for (const [i, source] of map.sources.entries()) {
-    const copy = join(made.sources, relative(join(root, "packages"), resolve(dirname(file), source)));
+    const copy = join(made.sources, relative(root, resolve(dirname(file), source)));
     const isShipped = !isThirdParty(source) && existsSync(copy);
     if (isShipped) map.sources[i] = relative(dirname(file), copy).replaceAll(sep, "/");
     if (isShipped || isThirdParty(source) || isOfCommand(source)) map.sourcesContent[i] = null;
@@ -34,7 +34,7 @@ const isThirdParty = (/** @type {string} */ source) => source.includes("node_mod
 
 /** A program that simulates or checks something does not run this code. */
 const isOfCommand = (/** @type {string} */ source) =>
-  /\/packages\/(?:authoring|cli|lessons|processes|site-builder)\//.test(source);
+  /\/(?:apps\/cli|packages\/(?:authoring|mdx|site-builder))\//.test(source);
 
 /**
  * Keeps the positions in some sources. Other code begins with a segment without a source, or else Node would count it as part of

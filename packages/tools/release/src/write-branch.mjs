@@ -2,7 +2,7 @@
 /**
  * Commits the built package to the branch `release`, from which npm installs it without a build. The work tree and the current branch
  * stay as they are. `dist` must be up to date.
- *     node packages/release/src/write-branch.mjs
+ *     node packages/tools/release/src/write-branch.mjs
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

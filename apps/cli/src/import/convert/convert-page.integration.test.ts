@@ -1,4 +1,4 @@
-import { parseLesson } from "@lightcone/lessons";
+import { parseLesson } from "@lightcone/mdx";
 import { describe, expect, test } from "vitest";
 import { notesWith } from "../../../test/notes.ts";
 

@@ -10,7 +10,7 @@ import {
   statSync,
 } from "node:fs";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
-import { decodeText } from "@lightcone/lessons/load";
+import { decodeText } from "@lightcone/mdx/load";
 import { recordName } from "../copies.ts";
 import type { Notice } from "../report.ts";
 

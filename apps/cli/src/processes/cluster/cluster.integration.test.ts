@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { neverMs, settingsOf, caller } from "../../test/programs.ts";
+import { neverMs, settingsOf, caller } from "../../../test/processes/programs.ts";
 import { BoundedList } from "../bounded-list.ts";
 import { Client } from "../clients/client.ts";
 import { History } from "../clients/history.ts";

@@ -1,6 +1,6 @@
 import { statusOf } from "@lightcone/histories/examine";
 import { expect, test } from "vitest";
-import { settingsOf, tested } from "../../test/programs.ts";
+import { settingsOf, tested } from "../../../test/processes/programs.ts";
 import { resultEntry, resultPage, resultText, seriesText, untestedIn } from "../index.ts";
 import { errorLines, loggedErrors } from "./logged-errors.ts";
 import { effectsOf, withIdleFaults } from "./struck-faults.ts";

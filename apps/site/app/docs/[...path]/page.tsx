@@ -1,4 +1,4 @@
-import { titleAnchor } from "@lightcone/lessons/manual";
+import { titleAnchor } from "@lightcone/mdx/manual";
 import "katex/dist/katex.min.css";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";

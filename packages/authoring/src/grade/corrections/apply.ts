@@ -1,7 +1,7 @@
 /** Applies the instructor's corrections to the marks. A row that does not name exactly one student changes nothing. */
 import { groupBy } from "@lightcone/base";
-import { didYouMean } from "@lightcone/lessons";
-import { sumPoints } from "@lightcone/notebook/exercises";
+import { didYouMean } from "@lightcone/mdx";
+import { sumPoints } from "@lightcone/cells/exercises";
 import { nameParts } from "../gradebook/layouts.ts";
 import { filesOf } from "../judge-class.ts";
 import type { Mark } from "../marks.ts";

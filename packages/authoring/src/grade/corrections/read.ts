@@ -2,7 +2,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import { listed } from "@lightcone/base";
-import { didYouMean, type Assignment } from "@lightcone/lessons";
+import { didYouMean, type Assignment } from "@lightcone/mdx";
 import type { HeaderFinder } from "../gradebook/cells.ts";
 import { readSheet, requireAllCells } from "../gradebook/sheet.ts";
 import { Refusal } from "../../command/refusal.ts";

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { defineDrill, field } from "@lightcone/checkers/drill";
-import { deriveAssignedSeed } from "@lightcone/notebook/exercises";
+import { deriveAssignedSeed } from "@lightcone/cells/exercises";
 import { BlobReader, TextWriter, ZipReader } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { drillSource, openDrillCourse } from "../../../test/drill-course.ts";

@@ -1,14 +1,14 @@
 /** Judges students' variants of a drill again. It runs as a test, so the autograder needs nothing more. */
 import { groupBy } from "@lightcone/base";
 import { drillCell, drillRequest } from "@lightcone/diagrams/drill";
-import type { LessonDrill } from "@lightcone/lessons";
+import type { LessonDrill } from "@lightcone/mdx";
 import {
   deriveAssignedSeed,
   selectCountedTries,
   type DrillTerms,
   type DrillTry,
-} from "@lightcone/notebook/exercises";
-import { matchesHash } from "@lightcone/notebook/former-names";
+} from "@lightcone/cells/exercises";
+import { matchesHash } from "@lightcone/cells/former-names";
 import type { TestRequest, TestResult } from "../../contained/run-bundled.ts";
 
 export type AssignedDrill = {

@@ -1,6 +1,6 @@
 /** Compares a typed name, which may list a whole group, with one that a platform knows. */
 import { editDistance } from "@lightcone/base";
-import { normalizeName } from "@lightcone/notebook/exercises";
+import { normalizeName } from "@lightcone/cells/exercises";
 
 type Words = readonly string[];
 

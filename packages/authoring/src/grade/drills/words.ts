@@ -1,6 +1,6 @@
 /** The results of drills in words. None of them gives a key away. */
 import { groupBy, inOneLanguage } from "@lightcone/base";
-import { countSolvedVariants, type DrillTerms } from "@lightcone/notebook/exercises";
+import { countSolvedVariants, type DrillTerms } from "@lightcone/cells/exercises";
 import { inEnglish } from "../wording.ts";
 import { isUndecided, type JudgedTry } from "./judge-drill.ts";
 

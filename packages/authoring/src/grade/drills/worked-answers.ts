@@ -14,7 +14,7 @@ import {
   type DrillAnswer,
   type DrillVariant,
 } from "@lightcone/diagrams/drill";
-import { readLabel } from "@lightcone/lessons/labels";
+import { readLabel } from "@lightcone/mdx/labels";
 import { pictureHtml } from "../../exam/pictures.ts";
 import { languageAttributes } from "../../exam/wording.ts";
 import { execute, type ExecuteOptions } from "../../execute/execute.ts";

@@ -1,5 +1,5 @@
 import { feedbackMessages, translator } from "@lightcone/base";
-import { translationFor } from "@lightcone/lessons/catalog";
+import { translationFor } from "@lightcone/mdx/catalog";
 import { expect, test } from "vitest";
 import { inEnglish, unjudgedCauses } from "../wording.ts";
 import { earlierMark, isSameFeedback, withFeedback } from "./comments.ts";

@@ -1,5 +1,5 @@
 import { feedbackMessages, translator } from "@lightcone/base";
-import { translationFor } from "@lightcone/lessons/catalog";
+import { translationFor } from "@lightcone/mdx/catalog";
 import { describe, expect, test } from "vitest";
 import { isLateFor } from "../submissions/lateness.ts";
 import { ourOpenings } from "../wording.ts";

@@ -1,6 +1,6 @@
 /** The cells of a CSV file, and the form in which it was saved. */
-import { decodeExport, type Encoding } from "@lightcone/lessons/encodings";
-import { encodeText } from "@lightcone/lessons/load";
+import { decodeExport, type Encoding } from "@lightcone/mdx/encodings";
+import { encodeText } from "@lightcone/mdx/load";
 import { Refusal } from "../../command/refusal.ts";
 import { findDelimiter, plainText, splitCells, type HeaderFinder } from "./cells.ts";
 

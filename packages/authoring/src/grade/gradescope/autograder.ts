@@ -1,7 +1,7 @@
 /** The program in the zip for Gradescope. Its argument is the folder with `source`, `submission` and `results`. */
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { toLabSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { toLabSlug, type ReceiptAnswer } from "@lightcone/cells/exercises";
 import { isSimilarName } from "../drills/names.ts";
 import {
   bestFirst,

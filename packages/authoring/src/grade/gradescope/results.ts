@@ -1,5 +1,5 @@
 /** Gradescope's `results.json`. */
-import { sumPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/cells/exercises";
 import { hasHiddenTests, hiddenLines, passesPublicly, publicParts } from "../feedback.ts";
 import { pointsOf, type GradedTask, type Judged, type Subject } from "../judge-answers.ts";
 

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { sumPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/cells/exercises";
 import { TextReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { build } from "esbuild";
 import { builtFile } from "../../built/built.ts";

@@ -1,7 +1,7 @@
 import type { PathLike } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { z } from "zod";
-import { decodeUnicode } from "@lightcone/lessons/encodings";
+import { decodeUnicode } from "@lightcone/mdx/encodings";
 import {
   receiptFormat,
   type Receipt,
@@ -10,8 +10,8 @@ import {
   type Receipt3,
   type Receipt4,
   type AssignmentReceipt,
-} from "@lightcone/notebook/exercises";
-import { renameAnswerImports } from "@lightcone/notebook/former-names";
+} from "@lightcone/cells/exercises";
+import { renameAnswerImports } from "@lightcone/cells/former-names";
 
 /** A receipt contains one answer, so it normally has a few thousand bytes. */
 const mostBytes = 1_000_000;

@@ -1,4 +1,4 @@
-import { hashText } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/cells/exercises";
 import { expect, test } from "vitest";
 import { thisRelease } from "../../compare/release.ts";
 import { changesSince } from "./receipt-changes.ts";

@@ -1,6 +1,6 @@
-import { toTestId, type Receipt } from "@lightcone/notebook/exercises";
-import { matchesHash } from "@lightcone/notebook/former-names";
-import type { RunRequest } from "@lightcone/runtime";
+import { toTestId, type Receipt } from "@lightcone/cells/exercises";
+import { matchesHash } from "@lightcone/cells/former-names";
+import type { RunRequest } from "@lightcone/cells/runtime";
 import { thisRelease } from "../../compare/release.ts";
 import type { FoundExercise } from "../../exercises/find-exercise.ts";
 

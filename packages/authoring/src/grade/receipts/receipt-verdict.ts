@@ -1,4 +1,4 @@
-import type { Receipt } from "@lightcone/notebook/exercises";
+import type { Receipt } from "@lightcone/cells/exercises";
 import type { TestResult } from "../../contained/run-bundled.ts";
 import { complaintsOf, failuresIn, type Findings } from "../../exercises/judgment.ts";
 import type { Changes } from "./receipt-changes.ts";

@@ -6,7 +6,7 @@ import { randomBytes, scryptSync } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
-import { decodeText, gradingSecretFolder, type CourseReader } from "@lightcone/lessons/load";
+import { decodeText, gradingSecretFolder, type CourseReader } from "@lightcone/mdx/load";
 import { loaded } from "../../command/command.ts";
 import { Refusal } from "../../command/refusal.ts";
 import { findRoot } from "../../course/course-files.ts";

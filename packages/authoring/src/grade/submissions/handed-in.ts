@@ -1,7 +1,7 @@
 /** The files that a class has handed in, each with its receipt and its owner. */
 import { withoutReceiptName } from "@lightcone/base";
-import { decodeLossily } from "@lightcone/lessons/encodings";
-import type { DrillTry, Receipt, AssignmentReceipt, ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { decodeLossily } from "@lightcone/mdx/encodings";
+import type { DrillTry, Receipt, AssignmentReceipt, ReceiptAnswer } from "@lightcone/cells/exercises";
 import { receiptIn } from "../receipts/read-receipt.ts";
 import { mostFileBytes, readClassFiles, type ClassFile } from "./class-files.ts";
 import { ownersOf, type Owner } from "./owners.ts";

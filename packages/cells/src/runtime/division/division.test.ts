@@ -1,7 +1,7 @@
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { toyLibrary } from "../../test/toy-library.ts";
+import { toyLibrary } from "../../../test/toy-library.ts";
 import { executeChain, type Host } from "../execute-chain.ts";
 import type { CellResult, RunRequest } from "../result.ts";
 import { attemptChain } from "./attempt-chain.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toTestId } from "@lightcone/notebook/exercises";
+import { toTestId } from "../../analysis/exercises/index.ts";
 import { executeChain } from "../execute-chain.ts";
 
 const during = { node: "B", handler: "onMessage.Vote", state: "{}", message: null };

@@ -2,8 +2,8 @@
  * Finds endless loops in two ways. A loop of an answer is stopped after a number of rounds, which is the same on every
  * machine. Any other loop may run until the host's time limit, and tells the host where it is meanwhile.
  */
-import { parseTestId } from "@lightcone/notebook";
-import { isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
+import { parseTestId } from "../../analysis/index.ts";
+import { isOfLabAnswer, labAnswer } from "../../analysis/exercises/index.ts";
 import { inspect } from "../inspect/inspect.ts";
 import { groupDigits } from "../inspect/text.ts";
 import type { RunEvents } from "../library.ts";

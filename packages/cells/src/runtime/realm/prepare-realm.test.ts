@@ -1,7 +1,7 @@
 import { createContext, runInContext } from "node:vm";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatResult, reportOf, runCells } from "../../test/toy-library.ts";
+import { formatResult, reportOf, runCells } from "../../../test/toy-library.ts";
 import { absentGlobals } from "./absent.ts";
 import { prepareRealm } from "./prepare-realm.ts";
 import { createRandom } from "./random.ts";

@@ -1,4 +1,4 @@
-import { tokenizeLines } from "@lightcone/notebook/patterns";
+import { tokenizeLines } from "@lightcone/cells/patterns";
 
 /** Returns a function that draws a source into `copy`, one element per line. It replaces only the lines that have changed. */
 export function coloredCopy(copy: HTMLElement): (source: string) => void {

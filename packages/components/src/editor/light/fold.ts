@@ -2,7 +2,7 @@
  * Hides the first lines of the light editor. A text area cannot hide lines, and a shorter text would lose the undo history.
  * So the text stays whole, and the style sheet moves the editor up and clips it.
  */
-import { toOffset } from "@lightcone/notebook/patterns";
+import { toOffset } from "@lightcone/cells/patterns";
 
 /** `frame` contains the text area and its colored copy, which has an element for each line. */
 type Parts = { readonly frame: HTMLElement; readonly copy: HTMLElement; readonly area: HTMLTextAreaElement };

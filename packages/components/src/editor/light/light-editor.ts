@@ -1,4 +1,4 @@
-import { toOffset, toPlace } from "@lightcone/notebook/patterns";
+import { toOffset, toPlace } from "@lightcone/cells/patterns";
 import {
   columnsOf,
   inlineText,

@@ -1,5 +1,5 @@
 /** Completes names that packages export. Choosing one also adds its import. */
-import { rootModule } from "@lightcone/notebook/root-module";
+import { rootModule } from "@lightcone/cells/root-module";
 import { importEdit } from "../import-edit.ts";
 import { importables, withoutOtherProtocols, type Importable } from "../importable.ts";
 import { monaco } from "./load-monaco.ts";

@@ -1,4 +1,4 @@
-import { findExtraBracket } from "@lightcone/notebook/extra-bracket";
+import { findExtraBracket } from "@lightcone/cells/extra-bracket";
 import { monaco } from "./load-monaco.ts";
 import { cellAt } from "./virtual-project.ts";
 

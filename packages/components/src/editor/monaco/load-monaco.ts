@@ -1,5 +1,5 @@
 /** Monaco with TypeScript only, and the compiler options of CI. No module may use it before `startMonaco` has finished. */
-import { missingAnnotations } from "@lightcone/lessons/lenient-types";
+import { missingAnnotations } from "@lightcone/mdx/lenient-types";
 import { downloadLibrary, language, monaco, typescript } from "#monaco";
 import type { NextStep } from "../pauses.ts";
 import { compilerOptions } from "./virtual-files.ts";

@@ -1,5 +1,5 @@
-import { findRenameConflict, parseInputId, createNotebook, parseCell } from "@lightcone/notebook";
-import { toOffset, toPlace, type Place } from "@lightcone/notebook/patterns";
+import { findRenameConflict, parseInputId, createNotebook, parseCell } from "@lightcone/cells";
+import { toOffset, toPlace, type Place } from "@lightcone/cells/patterns";
 import type { CellSource } from "../../session/result.ts";
 import type { typescript } from "./load-monaco.ts";
 import { virtualFiles } from "./virtual-files.ts";

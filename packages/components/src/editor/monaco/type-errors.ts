@@ -1,4 +1,4 @@
-import { missingAnnotations } from "@lightcone/lessons/lenient-types";
+import { missingAnnotations } from "@lightcone/mdx/lenient-types";
 import type { Project, TypeProblem } from "../../ui/editor.ts";
 import { watchForPauses } from "../pauses.ts";
 import { monaco, startMonaco, type typescript } from "./load-monaco.ts";

@@ -1,8 +1,8 @@
-import { missingAnnotations } from "@lightcone/lessons/lenient-types";
+import { missingAnnotations } from "@lightcone/mdx/lenient-types";
 import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
 import { expect, test } from "vitest";
-import { toOffset, toPlace } from "@lightcone/notebook/patterns";
+import { toOffset, toPlace } from "@lightcone/cells/patterns";
 import { renameEdits } from "./rename-places.ts";
 import { compilerOptions, folderOf, virtualFiles } from "./virtual-files.ts";
 

@@ -1,4 +1,4 @@
-import { declareGlobals, toModuleText, createNotebook } from "@lightcone/notebook";
+import { declareGlobals, toModuleText, createNotebook } from "@lightcone/cells";
 import type { CellSource } from "../../session/result.ts";
 
 /** The folder of a lesson on the editor's virtual disk. */

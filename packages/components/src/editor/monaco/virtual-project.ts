@@ -1,6 +1,6 @@
-import { untypedProtocols } from "@lightcone/lessons/lenient-types";
-import { projectNeeds } from "@lightcone/notebook/module-names";
-import { rootModule, generateRootSource } from "@lightcone/notebook/root-module";
+import { untypedProtocols } from "@lightcone/mdx/lenient-types";
+import { projectNeeds } from "@lightcone/cells/module-names";
+import { rootModule, generateRootSource } from "@lightcone/cells/root-module";
 import type { EntryPoints } from "../../session/entry-points/entry-points.ts";
 import type { Project } from "../../ui/editor.ts";
 import { changeBetween, type UndoHistory } from "../undo-history.ts";

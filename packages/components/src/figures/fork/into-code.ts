@@ -1,6 +1,6 @@
 /** Writes the faults of a changed run into the cell that shows it. Loaded on request, because it needs the parser. */
 import { type FaultCode, readExecution } from "@lightcone/diagrams/executions";
-import { wrapOutput } from "@lightcone/notebook";
+import { wrapOutput } from "@lightcone/cells";
 import { showLines } from "../../ui/page/show-line.ts";
 import type { CellSession } from "../../session/session.ts";
 import { shownOutput } from "../../session/shown-output.ts";

@@ -1,4 +1,4 @@
-import { greeting } from "@lightcone/notebook-files/test/greeting";
+import { greeting } from "../../../test/notebook-files/greeting.ts";
 import { expect, test } from "vitest";
 import { bystandersOf } from "./bystanders.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { greeting } from "@lightcone/notebook-files/test/greeting";
+import { greeting } from "../../../test/notebook-files/greeting.ts";
 import { formats, layoutFor, plainView } from "./measures.ts";
 import { neighbor, wayOfKey, type Way } from "./navigation.ts";
 

@@ -1,5 +1,5 @@
-import { library } from "@lightcone/cell-library";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { executeChain } from "@lightcone/cells/runtime";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { withPicture } from "../../session/play/reduce.ts";

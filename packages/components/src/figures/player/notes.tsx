@@ -1,6 +1,6 @@
 import { playerMessages } from "@lightcone/base";
 import type { Staging } from "@lightcone/diagrams/scene";
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import { useContext } from "react";
 import { panelOfKept } from "../../session/play/requests.ts";
 import { sceneOf } from "../../session/play/scene.ts";

@@ -1,6 +1,6 @@
-import { library } from "@lightcone/cell-library";
-import { longGreeting } from "@lightcone/notebook-files/test/greeting";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { longGreeting } from "../../../test/notebook-files/greeting.ts";
+import { executeChain } from "@lightcone/cells/runtime";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { withPicture } from "../../session/play/reduce.ts";

@@ -1,6 +1,6 @@
 /** A reader plays a game in a sequence diagram, without Back and Next: by mouse, by keyboard, and on a phone. */
-import { library } from "@lightcone/cell-library";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { executeChain } from "@lightcone/cells/runtime";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { barriers } from "../../../test/barriers.ts";
 import { cellOf } from "../../../test/examples/lesson.ts";

@@ -1,5 +1,5 @@
 "use client";
-import { toInputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/cells/inputs";
 import { type ReactNode, useContext, useId, useState } from "react";
 import { type Edit, isCut, readLog } from "../../session/edit-log.ts";
 import { useInput } from "../../ui/inputs/input-line.tsx";

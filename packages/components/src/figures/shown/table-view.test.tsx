@@ -1,4 +1,4 @@
-import { translationFor } from "@lightcone/lessons/catalog";
+import { translationFor } from "@lightcone/mdx/catalog";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { TranslationProvider } from "../../ui/page/language.tsx";

@@ -1,6 +1,6 @@
 "use client";
 import { figureMessages, tableVerdictIn } from "@lightcone/base";
-import { type InputValue, toInputId } from "@lightcone/notebook/inputs";
+import { type InputValue, toInputId } from "@lightcone/cells/inputs";
 import { useContext } from "react";
 import { NotebookContext, useNotebook } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";

@@ -1,5 +1,5 @@
 import { cellMessages, editingMessages } from "@lightcone/base";
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import type { ReactNode } from "react";
 import { cellName, quoting } from "../../session/cell-name.ts";
 import type { CaughtName } from "../../session/result.ts";

@@ -1,6 +1,6 @@
 import { renderToString } from "react-dom/server";
 import { describe, expect, test } from "vitest";
-import { greeting } from "@lightcone/notebook-files/test/greeting";
+import { greeting } from "../../../test/notebook-files/greeting.ts";
 import { cells, failure, resultOf, valueOf } from "../../../test/examples/lesson.ts";
 import { Cell, Notebook } from "../../index.ts";
 import type { CellResult, Output } from "../../session/result.ts";

@@ -1,5 +1,5 @@
 import { Fragment, memo, type CSSProperties } from "react";
-import { tokenizeLines, type Token } from "@lightcone/notebook/patterns";
+import { tokenizeLines, type Token } from "@lightcone/cells/patterns";
 import { inlineText, type Mark } from "../../ui/editor.ts";
 import { copyWithImports } from "./copy-with-imports.ts";
 

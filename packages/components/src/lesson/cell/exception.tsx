@@ -9,7 +9,7 @@ import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 import type { findHandler } from "../../figures/jump.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import { isInService } from "./exception-origin.ts";
 
 type ExceptionProps = Pick<CellError, "callers" | "during"> & {

@@ -1,4 +1,4 @@
-import { tokenize } from "@lightcone/notebook/patterns";
+import { tokenize } from "@lightcone/cells/patterns";
 import type { Mark } from "../../ui/editor.ts";
 import type { FoldedImports } from "./listing.tsx";
 

@@ -1,5 +1,5 @@
 import { verdictMessages } from "@lightcone/base";
-import { findLanguageHints } from "@lightcone/notebook/habits";
+import { findLanguageHints } from "@lightcone/cells/habits";
 import { type PropsWithChildren, useMemo } from "react";
 import { handlerErrorsIn, handlerMistakes } from "../../session/blame.ts";
 import { judgmentIn } from "../../session/judgment.ts";

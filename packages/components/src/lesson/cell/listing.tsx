@@ -1,5 +1,5 @@
 import { memo } from "react";
-import { tokenizeLines } from "@lightcone/notebook/patterns";
+import { tokenizeLines } from "@lightcone/cells/patterns";
 import { Lines } from "./code-lines.tsx";
 import { copyWithImports } from "./copy-with-imports.ts";
 

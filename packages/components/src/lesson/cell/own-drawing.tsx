@@ -1,6 +1,6 @@
 /** Gives the data of inputs and cells to an author's component, and tells the reader when it is not the current data. */
 import { cellMessages } from "@lightcone/base";
-import { toInputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/cells/inputs";
 import { type ReactNode, type RefObject, useContext, useRef, useSyncExternalStore } from "react";
 import { questionAnchor } from "../../ui/page/anchors.ts";
 import { NotebookContext } from "../../ui/page/context.ts";

@@ -2,7 +2,7 @@
 import { drillMessages, isText, orNull, record } from "@lightcone/base";
 import { type DrillAnswer, isDrillAnswer } from "@lightcone/diagrams/drill";
 import { useEffect, useRef, useState } from "react";
-import { matchesHash } from "@lightcone/notebook/former-names";
+import { matchesHash } from "@lightcone/cells/former-names";
 import { drillAnchor } from "../../ui/page/anchors.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import { useMessages, useTextLanguage } from "../../ui/page/language.tsx";

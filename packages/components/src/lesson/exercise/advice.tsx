@@ -1,5 +1,5 @@
 import { verdictMessages } from "@lightcone/base";
-import { addExpectedTypes } from "@lightcone/notebook/habits";
+import { addExpectedTypes } from "@lightcone/cells/habits";
 import { useMemo } from "react";
 import { hintsFor, ProblemList } from "../cell/language-help.tsx";
 import { ImportOffer } from "../reference/import-offer.tsx";

@@ -1,5 +1,5 @@
 /** What an exercise says about the reader's answer, after each step of the reader. */
-import { hashText, toTestId } from "@lightcone/notebook/exercises";
+import { hashText, toTestId } from "@lightcone/cells/exercises";
 import type { ReactNode } from "react";
 import { renderToString } from "react-dom/server";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";

@@ -1,6 +1,6 @@
 "use client";
 import { exerciseMessages } from "@lightcone/base";
-import { toTestId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/cells/exercises";
 import { useId, useRef, useState, type ReactNode } from "react";
 import { IsBesideContext } from "../../figures/context.ts";
 import { passedAnswer } from "../../session/accepted.ts";

@@ -1,6 +1,6 @@
 import { verdictMessages } from "@lightcone/base";
 import type { Finding } from "@lightcone/diagrams/findings";
-import { findFeedback, listReasons } from "@lightcone/notebook/exercises";
+import { findFeedback, listReasons } from "@lightcone/cells/exercises";
 import type { Judgment } from "../../session/judgment.ts";
 import type { ExerciseData } from "../../session/lesson.ts";
 import { Html } from "./html.tsx";

@@ -1,5 +1,5 @@
 import { exerciseMessages } from "@lightcone/base";
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import { useLesson } from "../../ui/page/context.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";

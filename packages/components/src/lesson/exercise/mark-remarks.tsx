@@ -1,5 +1,5 @@
 import { exerciseMessages } from "@lightcone/base";
-import { toTestId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/cells/exercises";
 import { findMark } from "../../session/lesson-state.ts";
 import { readMarkedCode } from "../../session/saved-work/work.ts";
 import { useLesson } from "../../ui/page/context.ts";

@@ -1,8 +1,8 @@
 /** Tells an exception in terms of the reader's answer. The code around it works with the solution, so it would only distract. */
 import { withoutMistakeHeading } from "@lightcone/base";
 import { findingOfAnswer, narrowedToAnswer, type OwnCode } from "@lightcone/diagrams/findings";
-import { toTestId } from "@lightcone/notebook/exercises";
-import { locateHandler } from "@lightcone/notebook/patterns";
+import { toTestId } from "@lightcone/cells/exercises";
+import { locateHandler } from "@lightcone/cells/patterns";
 import type { CellError, CellSource } from "../../session/result.ts";
 import type { Judgment } from "../../session/judgment.ts";
 

@@ -1,4 +1,4 @@
-import type { AssignmentReceipt, ReceiptLabel } from "@lightcone/notebook/exercises";
+import type { AssignmentReceipt, ReceiptLabel } from "@lightcone/cells/exercises";
 import type { Json } from "../../session/saved-work/work.ts";
 
 /** The text of the file that a reader downloads: a receipt, with a label for a class. */

@@ -1,5 +1,5 @@
 import { receiptFileName, receiptMessages, type ReceiptSubject } from "@lightcone/base";
-import type { AssignmentReceipt } from "@lightcone/notebook/exercises";
+import type { AssignmentReceipt } from "@lightcone/cells/exercises";
 import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { offerFile } from "../../ui/offer-file.ts";

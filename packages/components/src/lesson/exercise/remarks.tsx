@@ -1,5 +1,5 @@
 import { exerciseMessages } from "@lightcone/base";
-import { toTestId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/cells/exercises";
 import { useState } from "react";
 import { passedAnswer } from "../../session/accepted.ts";
 import type { ExerciseData } from "../../session/lesson.ts";

@@ -1,11 +1,11 @@
 /** The feedback of `grade` shows a wrong answer as the lesson does. */
-import { library } from "@lightcone/cell-library";
+import { library } from "@lightcone/cells/library";
 import { renderHtml } from "@lightcone/diagrams/parts";
 import { readFinding } from "@lightcone/diagrams/findings";
 import { findingsView } from "@lightcone/diagrams/reports";
-import { translationFor } from "@lightcone/lessons/catalog";
-import { toTestId } from "@lightcone/notebook/exercises";
-import { executeChain } from "@lightcone/runtime";
+import { translationFor } from "@lightcone/mdx/catalog";
+import { toTestId } from "@lightcone/cells/exercises";
+import { executeChain } from "@lightcone/cells/runtime";
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { openLesson } from "../../../test/open-lesson.ts";

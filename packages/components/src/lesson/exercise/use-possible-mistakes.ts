@@ -1,4 +1,4 @@
-import { isSameProgram } from "@lightcone/notebook";
+import { isSameProgram } from "@lightcone/cells";
 import { useMemo } from "react";
 import type { ExerciseData } from "../../session/lesson.ts";
 import type { Run } from "../../session/lesson-state.ts";

@@ -1,5 +1,5 @@
 /** What a verdict puts first when the code of a service has a mistake. */
-import { toTestId } from "@lightcone/notebook/exercises";
+import { toTestId } from "@lightcone/cells/exercises";
 import { renderToString } from "react-dom/server";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { cellOf, failure } from "../../../test/examples/lesson.ts";

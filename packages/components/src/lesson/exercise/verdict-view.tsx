@@ -1,6 +1,6 @@
 import { cellMessages, isEnglish, sceneMessages, type Translator, verdictMessages } from "@lightcone/base";
 import { translatedFinding } from "@lightcone/diagrams/failure";
-import { parseTestId, toTestId } from "@lightcone/notebook/exercises";
+import { parseTestId, toTestId } from "@lightcone/cells/exercises";
 import { useMemo } from "react";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { Exception } from "../cell/exception.tsx";

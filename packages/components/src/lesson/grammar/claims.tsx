@@ -1,4 +1,4 @@
-import type { RecordedClaim } from "@lightcone/lessons";
+import type { RecordedClaim } from "@lightcone/mdx";
 import type { ReactNode } from "react";
 
 /** The id of a claim on the claims page, and of its card in a lesson. */

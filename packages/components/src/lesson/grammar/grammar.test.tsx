@@ -1,4 +1,4 @@
-import type { Definition, RecordedClaim, Work } from "@lightcone/lessons";
+import type { Definition, RecordedClaim, Work } from "@lightcone/mdx";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import {

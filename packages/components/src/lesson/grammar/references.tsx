@@ -1,7 +1,7 @@
-import { namesIn, workIn } from "@lightcone/lessons/work-in";
-import { type CitationForm, citationParts } from "@lightcone/lessons/citation-text";
+import { namesIn, workIn } from "@lightcone/mdx/work-in";
+import { type CitationForm, citationParts } from "@lightcone/mdx/citation-text";
 import { escapeId, groupBy, textMessages } from "@lightcone/base";
-import type { Work } from "@lightcone/lessons";
+import type { Work } from "@lightcone/mdx";
 import type { ReactNode } from "react";
 import { Label } from "../../ui/label.tsx";
 import { messagesOf, type Translated } from "../../ui/page/messages.tsx";

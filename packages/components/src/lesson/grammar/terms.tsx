@@ -1,5 +1,5 @@
 import { textMessages } from "@lightcone/base";
-import type { Definition } from "@lightcone/lessons";
+import type { Definition } from "@lightcone/mdx";
 import type { ReactNode } from "react";
 import { messagesOf, type Translated } from "../../ui/page/messages.tsx";
 

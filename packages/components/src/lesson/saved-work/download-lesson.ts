@@ -9,7 +9,9 @@ export async function downloadLesson(
   { lesson, store }: LessonSession,
   entryPoints: EntryPoints,
 ): Promise<void> {
-  const { projectZip, sourcesFor } = await load(() => import("@lightcone/notebook-files/project"));
+  const { projectZip, sourcesFor } = await load(
+    () => import("../../notebook-files/project/project-files.ts"),
+  );
   // The sources that later cells see, so that the project runs: an answer that has not passed is left out.
   const seen = new Map(sourcesSeenBy(lesson.cells, store.get(), "").map((cell) => [cell.id, cell]));
   const inputs = Object.entries(store.get().inputs).map(([id, { label }]) => ({ id, title: label }));

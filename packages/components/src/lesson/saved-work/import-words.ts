@@ -1,6 +1,6 @@
 /** Describes the work in an imported file. */
 import { inOneLanguage, type restoreMessages, type Translator } from "@lightcone/base";
-import { parseInputId } from "@lightcone/notebook/inputs";
+import { parseInputId } from "@lightcone/cells/inputs";
 import type { ImportPlan } from "../../session/saved-work/import-work.ts";
 import { shelfSlug } from "../../session/saved-work/shelf-slug.ts";
 import { isStudentName } from "../../session/saved-work/student-name.ts";

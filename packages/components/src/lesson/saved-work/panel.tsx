@@ -1,5 +1,5 @@
 import { versionMessages } from "@lightcone/base";
-import { hashText } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/cells/exercises";
 import { useEffect, useRef, type ReactNode } from "react";
 import { PanelFrame } from "../../ui/page/panel-frame.tsx";
 import { isOutdated, setAside, type CellWork } from "../../session/saved-work/cell-work.ts";

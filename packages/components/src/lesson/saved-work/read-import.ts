@@ -1,5 +1,5 @@
 import type { restoreMessages, Translator } from "@lightcone/base";
-import { decodeUnicode } from "@lightcone/lessons/encodings";
+import { decodeUnicode } from "@lightcone/mdx/encodings";
 import { courseId } from "../../session/saved-work/may-have-work.ts";
 import { readReceipt } from "../../session/saved-work/read-receipt.ts";
 import { workInReceipt, type CourseTasks, type ReceiptWork } from "../../session/saved-work/receipt-work.ts";

@@ -1,7 +1,7 @@
 import { editingMessages } from "@lightcone/base";
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import { useDeferredValue, useMemo, type ReactNode } from "react";
-import { outlineSource } from "@lightcone/notebook/patterns";
+import { outlineSource } from "@lightcone/cells/patterns";
 import { EditorSlot } from "../cell/editor-slot.tsx";
 import { showLine } from "../../ui/page/show-line.ts";
 import type { WantedPlace } from "../../ui/editor.ts";

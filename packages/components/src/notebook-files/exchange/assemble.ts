@@ -1,5 +1,5 @@
 /** Makes the blocks of a notebook from drafts in the order of the other tool. */
-import type { Block } from "@lightcone/lessons/notebook";
+import type { Block } from "@lightcone/mdx/notebook";
 import type { Draft, Report } from "./draft.ts";
 import { obstaclesIn } from "./obstacles.ts";
 import { shareNames } from "./share-names.ts";

@@ -1,5 +1,5 @@
 /** Undoes `project/cell-file.ts` for a file that somebody may have changed. */
-import { limits } from "@lightcone/lessons/notebook";
+import { limits } from "@lightcone/mdx/notebook";
 import { commentOf } from "../project/cell-file.ts";
 import { seedLine } from "../project/seeded-random.ts";
 import { namesOf, renamed, type Effort } from "./top-names.ts";

@@ -1,7 +1,7 @@
 import { strFromU8, unzipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { greeting } from "../../test/greeting.ts";
-import { resultOf, valueOf } from "../../test/results.ts";
+import { greeting } from "../../../test/notebook-files/greeting.ts";
+import { resultOf, valueOf } from "../../../test/notebook-files/results.ts";
 import { exportNotebook } from "./export-notebook.ts";
 import { code, exported, imported, modules, text } from "./fixtures/notebooks.ts";
 import { escaped } from "./markdown-syntax.ts";

@@ -1,7 +1,7 @@
 /** Puts the faults that a reader has added in scenes into the code and the results of an export, so that both match the screen. */
-import type { NotebookDocument } from "@lightcone/lessons/notebook";
-import { wrapOutput, type Wrapper } from "@lightcone/notebook";
-import type { CellResult, Output } from "@lightcone/runtime";
+import type { NotebookDocument } from "@lightcone/mdx/notebook";
+import { wrapOutput, type Wrapper } from "@lightcone/cells";
+import type { CellResult, Output } from "@lightcone/cells/runtime";
 import { commentOf } from "../project/cell-file.ts";
 
 /** A picture that shows another run than its cell has computed, or that will once the cell runs. */

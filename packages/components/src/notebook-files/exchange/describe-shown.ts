@@ -27,7 +27,7 @@ import {
 } from "@lightcone/diagrams/parts";
 import { isSketch } from "@lightcone/diagrams/drill";
 import { readShownReport, reportGist, wordsOf } from "@lightcone/diagrams/reports";
-import type { Shown } from "@lightcone/runtime";
+import type { Shown } from "@lightcone/cells/runtime";
 import { escaped, tableOf, type Table } from "./markdown-syntax.ts";
 import { describeTransactions } from "./describe-transactions.ts";
 

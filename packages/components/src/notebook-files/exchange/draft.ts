@@ -1,5 +1,5 @@
 /** The stages of an import: a file becomes sections, sections become drafts, and drafts become a notebook. */
-import type { Block, NotebookDocument } from "@lightcone/lessons/notebook";
+import type { Block, NotebookDocument } from "@lightcone/mdx/notebook";
 import type { Note } from "./note.ts";
 
 /** Adds a sentence to the list of what was left out or changed. Each sentence is listed once. */

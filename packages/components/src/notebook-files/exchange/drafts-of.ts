@@ -1,6 +1,6 @@
 /** Turns the cells of another tool into blocks. */
-import { freeId, limits, looseBlocks } from "@lightcone/lessons/notebook";
-import { maskCommentsAndLiterals, parseCell } from "@lightcone/notebook";
+import { freeId, limits, looseBlocks } from "@lightcone/mdx/notebook";
+import { maskCommentsAndLiterals, parseCell } from "@lightcone/cells";
 import { seedLine } from "../project/seeded-random.ts";
 import { isScript, plainCell, type Draft, type Head, type Report, type Section } from "./draft.ts";
 import { fenced } from "./markdown-syntax.ts";

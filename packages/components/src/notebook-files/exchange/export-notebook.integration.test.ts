@@ -1,13 +1,13 @@
-import { prepareRealm, type Realm } from "@lightcone/runtime";
+import { prepareRealm, type Realm } from "@lightcone/cells/runtime";
 import { transformSync } from "esbuild";
 import { strFromU8, unzipSync } from "fflate";
 import { runInNewContext } from "node:vm";
 import { describe, expect, test } from "vitest";
-import { greeting } from "../../test/greeting.ts";
-import { failure, resultOf, valueOf } from "../../test/results.ts";
-import { history, refuted, swept } from "../../test/shown.ts";
+import { greeting } from "../../../test/notebook-files/greeting.ts";
+import { failure, resultOf, valueOf } from "../../../test/notebook-files/results.ts";
+import { history, refuted, swept } from "../../../test/notebook-files/shown.ts";
 import { seedCall, seededRandom } from "../project/seeded-random.ts";
-import type { Output } from "@lightcone/runtime";
+import type { Output } from "@lightcone/cells/runtime";
 import { exportNotebook } from "./export-notebook.ts";
 import { fileName, packageName } from "./file-name.ts";
 import { code, modules, exported, sample } from "./fixtures/notebooks.ts";

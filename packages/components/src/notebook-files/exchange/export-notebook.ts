@@ -3,9 +3,10 @@ import {
   writeNotebook,
   type NotebookDocument,
   type PictureFaults,
-} from "@lightcone/lessons/notebook";
+} from "@lightcone/mdx/notebook";
 import type { ModuleSources } from "../project/sources.ts";
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
+import { load } from "../../session/loading/loader.ts";
 import { applyScenes, type ChangedScene } from "./changed-scenes.ts";
 import { fileName } from "./file-name.ts";
 import { addToFrontMatter, recordOriginals } from "./originals.ts";
@@ -62,7 +63,7 @@ const formats: Readonly<Record<ExportFormat, Format>> = {
     extension: "ipynb",
     type: "application/x-ipynb+json",
     write: async (content) =>
-      (await import("./write-jupyter.ts")).writeJupyter(
+      (await load(() => import("./write-jupyter.ts"))).writeJupyter(
         content.notebook,
         content.results,
         recordCells(content),
@@ -72,7 +73,7 @@ const formats: Readonly<Record<ExportFormat, Format>> = {
     extension: "md",
     type: "text/markdown",
     write: async (content) =>
-      (await import("./write-markdown.ts")).writeMarkdown(
+      (await load(() => import("./write-markdown.ts"))).writeMarkdown(
         content.notebook,
         content.results,
         recordCells(content),
@@ -82,7 +83,11 @@ const formats: Readonly<Record<ExportFormat, Format>> = {
     extension: "zip",
     type: "application/zip",
     write: async (content, modules) =>
-      (await import("./write-project.ts")).writeProject(content.notebook, writeLesson(content), modules),
+      (await load(() => import("./write-project.ts"))).writeProject(
+        content.notebook,
+        writeLesson(content),
+        modules,
+      ),
   },
 };
 

@@ -1,6 +1,6 @@
 /** Recognizes the format of a text by its content. The name decides only if the content fits several formats. */
-import { limits } from "@lightcone/lessons/notebook";
-import { parseCell } from "@lightcone/notebook";
+import { limits } from "@lightcone/mdx/notebook";
+import { parseCell } from "@lightcone/cells";
 import { hasLessonCell } from "./read-markdown.ts";
 import { cellMark } from "./read-script.ts";
 import { Refusal } from "./refusal.ts";

@@ -6,7 +6,7 @@ import {
   writeNotebook,
   type NotebookDocument,
   type PictureFaults,
-} from "@lightcone/lessons/notebook";
+} from "@lightcone/mdx/notebook";
 import { assemble } from "./assemble.ts";
 import type { Report, Section } from "./draft.ts";
 import { draftsOf, withoutPictureData } from "./drafts-of.ts";

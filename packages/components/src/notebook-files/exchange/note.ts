@@ -2,8 +2,8 @@
  * A note records what Jupyter and Markdown cannot express about a block, so that an import can restore it. The visible text wins
  * wherever it differs from the note. Files that were exported earlier contain these fields, so their meaning must not change.
  */
-import { isNotebook, type Block, type CodeBlock, type InputBlock } from "@lightcone/lessons/notebook";
-import { hashText } from "@lightcone/notebook/exercises";
+import { isNotebook, type Block, type CodeBlock, type InputBlock } from "@lightcone/mdx/notebook";
+import { hashText } from "@lightcone/cells/exercises";
 import type { Head } from "./draft.ts";
 
 export type Note = {

@@ -1,6 +1,6 @@
-import type { Block } from "@lightcone/lessons/notebook";
-import { createNotebook } from "@lightcone/notebook";
-import { rootModule } from "@lightcone/notebook/root-module";
+import type { Block } from "@lightcone/mdx/notebook";
+import { createNotebook } from "@lightcone/cells";
+import { rootModule } from "@lightcone/cells/root-module";
 import { codeOf } from "./run-order.ts";
 import { namesOf, someEffort } from "./top-names.ts";
 

@@ -2,7 +2,7 @@
  * An export changes some blocks: it writes the faults of scenes into code, and MDX needs escapes in some texts. So the file also has
  * the notebook's own version of these blocks, and its faults. An import restores each block that nobody has changed since.
  */
-import { readFaults, type Block, type PictureFaults } from "@lightcone/lessons/notebook";
+import { readFaults, type Block, type PictureFaults } from "@lightcone/mdx/notebook";
 import { fieldsOf, hashOfText } from "./note.ts";
 
 export type Originals = {

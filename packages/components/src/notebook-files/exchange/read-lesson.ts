@@ -1,4 +1,4 @@
-import { limits, looseBlocks, readNotebook, type Block } from "@lightcone/lessons/notebook";
+import { limits, looseBlocks, readNotebook, type Block } from "@lightcone/mdx/notebook";
 import type { Head, Report } from "./draft.ts";
 import { withoutPictureData } from "./drafts-of.ts";
 import { takeFromFrontMatter } from "./originals.ts";

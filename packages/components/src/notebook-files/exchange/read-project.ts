@@ -1,5 +1,5 @@
 /** Reads a Node project that a notebook or a lesson was saved as. Its files may have been changed. */
-import { freeId, limits, type Block } from "@lightcone/lessons/notebook";
+import { freeId, limits, type Block } from "@lightcone/mdx/notebook";
 import { cellOfFile } from "./cell-of-file.ts";
 import { plainCell, type Head, type Report } from "./draft.ts";
 import { fieldsOf, hashOfText, type Fields } from "./note.ts";

@@ -1,4 +1,4 @@
-import { limits } from "@lightcone/lessons/notebook";
+import { limits } from "@lightcone/mdx/notebook";
 
 /** The reason why a file cannot be imported. The message continues a sentence that begins with the file's name. */
 export class Refusal extends Error {}

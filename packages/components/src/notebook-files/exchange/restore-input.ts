@@ -1,4 +1,4 @@
-import type { InputBlock } from "@lightcone/lessons/notebook";
+import type { InputBlock } from "@lightcone/mdx/notebook";
 import { isValid } from "./note.ts";
 
 /** The input with the value that its exported constant has now. Null if the code is no longer a constant that the input allows. */

@@ -1,7 +1,7 @@
 /** The result of a cell in forms that other tools can show: printed text, Markdown and SVG. */
 import { plural } from "@lightcone/base";
 import { grouped } from "@lightcone/diagrams/parts";
-import type { CellError, CellResult, Output } from "@lightcone/runtime";
+import type { CellError, CellResult, Output } from "@lightcone/cells/runtime";
 import { escaped } from "./markdown-syntax.ts";
 import { describeShown } from "./describe-shown.ts";
 

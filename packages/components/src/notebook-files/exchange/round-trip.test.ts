@@ -1,7 +1,7 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { greeting } from "../../test/greeting.ts";
-import { resultOf, valueOf } from "../../test/results.ts";
+import { greeting } from "../../../test/notebook-files/greeting.ts";
+import { resultOf, valueOf } from "../../../test/notebook-files/results.ts";
 import { projectZip } from "../project/project-files.ts";
 import { code, exported, imported, sample, text } from "./fixtures/notebooks.ts";
 

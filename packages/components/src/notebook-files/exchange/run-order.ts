@@ -1,6 +1,6 @@
 /** The blocks of a notebook as a program that runs from top to bottom. */
-import type { Block, CodeBlock, InputBlock } from "@lightcone/lessons/notebook";
-import { createInputCell, createNotebook } from "@lightcone/notebook";
+import type { Block, CodeBlock, InputBlock } from "@lightcone/mdx/notebook";
+import { createInputCell, createNotebook } from "@lightcone/cells";
 
 export type Step = {
   readonly block: Block;

@@ -1,4 +1,4 @@
-import { findSourceModule, rootModule } from "@lightcone/notebook/root-module";
+import { findSourceModule, rootModule } from "@lightcone/cells/root-module";
 import { freshNames, namesOf, renamed, someEffort } from "./top-names.ts";
 
 export type Separated = {

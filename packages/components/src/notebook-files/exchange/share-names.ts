@@ -1,5 +1,5 @@
 /** Changes cells that ran from top to bottom in another tool, so that they mean the same under the rules of a notebook. */
-import type { Cell, Import } from "@lightcone/notebook";
+import type { Cell, Import } from "@lightcone/cells";
 import type { Draft } from "./draft.ts";
 import { freshNames, namesOf, renamed, type Effort } from "./top-names.ts";
 

@@ -1,5 +1,5 @@
-import { decodeUnicode } from "@lightcone/lessons/encodings";
-import { withSpaces } from "@lightcone/lessons/notebook";
+import { decodeUnicode } from "@lightcone/mdx/encodings";
+import { withSpaces } from "@lightcone/mdx/notebook";
 import { Refusal } from "./refusal.ts";
 
 /**

@@ -2,7 +2,7 @@
  * Finds and changes the names at the top level of a cell. Other tools have other rules for them: in Jupyter, all cells share
  * imports and names like `_x`, and any cell may define a name again.
  */
-import { parseCell, type Cell, type Position } from "@lightcone/notebook";
+import { parseCell, type Cell, type Position } from "@lightcone/cells";
 
 /** The number of characters that may still be parsed. Each change needs several parses, so a hostile file could take minutes. */
 export type Effort = { left: number };

@@ -1,7 +1,7 @@
 /** Blocks as Jupyter and Markdown viewers can show them, each with the note that restores it. */
 import { mapMarkdown } from "@lightcone/base";
-import { writeBlock, type Block, type NotebookDocument } from "@lightcone/lessons/notebook";
-import { createInputCell } from "@lightcone/notebook";
+import { writeBlock, type Block, type NotebookDocument } from "@lightcone/mdx/notebook";
+import { createInputCell } from "@lightcone/cells";
 import { commentOf } from "../project/cell-file.ts";
 import type { Head } from "./draft.ts";
 import { escaped } from "./markdown-syntax.ts";

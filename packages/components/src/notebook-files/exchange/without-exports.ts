@@ -1,4 +1,4 @@
-import { parseCell } from "@lightcone/notebook";
+import { parseCell } from "@lightcone/cells";
 import { offsetsIn, spend, type Effort } from "./top-names.ts";
 
 /** A list of names, as in `export { a, type B };`, or else the keywords before a declaration or a value. */

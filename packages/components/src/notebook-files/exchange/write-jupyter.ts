@@ -1,8 +1,8 @@
 /** A notebook in the format 4.5 of Jupyter, for the Deno kernel. */
-import type { NotebookDocument } from "@lightcone/lessons/notebook";
-import { mentionsRoot } from "@lightcone/notebook/root-module";
+import type { NotebookDocument } from "@lightcone/mdx/notebook";
+import { mentionsRoot } from "@lightcone/cells/root-module";
 import { seedCall } from "../project/seeded-random.ts";
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { instructions, setupCode } from "./jupyter-setup.ts";
 import { hashOfText } from "./note.ts";
 import type { Originals } from "./originals.ts";

@@ -1,7 +1,7 @@
 /** A notebook and its results as one Markdown file. */
-import type { NotebookDocument } from "@lightcone/lessons/notebook";
+import type { NotebookDocument } from "@lightcone/mdx/notebook";
 import { strFromU8, strToU8 } from "fflate";
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/cells/runtime";
 import { escaped, fenced } from "./markdown-syntax.ts";
 import { hashOfText, noteComment, type Note } from "./note.ts";
 import type { Originals } from "./originals.ts";

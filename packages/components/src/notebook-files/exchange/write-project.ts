@@ -1,5 +1,5 @@
 /** A notebook as a Node project that contains the library. */
-import type { NotebookDocument } from "@lightcone/lessons/notebook";
+import type { NotebookDocument } from "@lightcone/mdx/notebook";
 import type { ModuleSources, Sources } from "../project/sources.ts";
 import type { ProjectCell } from "../project/cell-file.ts";
 import { projectFiles, zipOf } from "../project/project-files.ts";

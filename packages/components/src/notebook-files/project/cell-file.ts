@@ -1,4 +1,4 @@
-import { parseCell, type Declaration, type NotebookCell } from "@lightcone/notebook";
+import { parseCell, type Declaration, type NotebookCell } from "@lightcone/cells";
 import { seedCall } from "./seeded-random.ts";
 
 export type ProjectCell = {

@@ -1,4 +1,4 @@
-import { courseSources, projectNeeds } from "@lightcone/notebook/module-names";
+import { courseSources, projectNeeds } from "@lightcone/cells/module-names";
 import type { Sources } from "./sources.ts";
 
 type Texts = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
-import { declareWebNames, parseInputId, createNotebook, usesServices } from "@lightcone/notebook";
-import { sourceModules, generateRootSource } from "@lightcone/notebook/root-module";
+import { declareWebNames, parseInputId, createNotebook, usesServices } from "@lightcone/cells";
+import { sourceModules, generateRootSource } from "@lightcone/cells/root-module";
 import { strToU8, zipSync } from "fflate";
 import { cellFile, type ProjectCell } from "./cell-file.ts";
 import { courseModules } from "./course-modules.ts";

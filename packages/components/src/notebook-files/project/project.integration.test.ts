@@ -1,4 +1,4 @@
-import { mayImport } from "@lightcone/notebook/module-names";
+import { mayImport } from "@lightcone/cells/module-names";
 import { strFromU8, unzipSync } from "fflate";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -217,6 +217,6 @@ test.each([
 });
 
 test("the license is the repository's", () => {
-  const text = readFileSync(new URL("../../../../LICENSE", import.meta.url), "utf8");
+  const text = readFileSync(new URL("../../../../../LICENSE", import.meta.url), "utf8");
   expect(text.startsWith(license)).toBe(true);
 });

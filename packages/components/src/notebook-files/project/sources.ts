@@ -1,4 +1,4 @@
-import type { CellSource } from "@lightcone/runtime";
+import type { CellSource } from "@lightcone/cells/runtime";
 
 /** Source files by path, as the editor has them. */
 export type Sources = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 /** The files of a project that contain no code of the lesson or the packages. */
-import { consoleDeclaration } from "@lightcone/lessons/web-globals";
+import { consoleDeclaration } from "@lightcone/mdx/web-globals";
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
 

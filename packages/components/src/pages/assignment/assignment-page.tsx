@@ -1,6 +1,6 @@
 "use client";
 import { assignmentMessages, workMessages } from "@lightcone/base";
-import { scoreDrill, sumPoints } from "@lightcone/notebook/exercises";
+import { scoreDrill, sumPoints } from "@lightcone/cells/exercises";
 import { useEffect, useMemo, useSyncExternalStore } from "react";
 import { openEntryPoints } from "../../session/entry-points/entry-points.ts";
 import { DownloadForm } from "../../lesson/exercise/receipt-form.tsx";

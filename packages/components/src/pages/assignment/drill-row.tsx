@@ -1,5 +1,5 @@
 import { assignmentMessages } from "@lightcone/base";
-import { scoreDrill, type DrillTry } from "@lightcone/notebook/exercises";
+import { scoreDrill, type DrillTry } from "@lightcone/cells/exercises";
 import { useRef, useState } from "react";
 import type { AssignedDrill } from "../../session/assignment/assignment.ts";
 import { drillProgress } from "../../session/assignment/drill-progress.ts";

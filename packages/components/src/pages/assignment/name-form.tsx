@@ -1,5 +1,5 @@
 import { assignmentMessages } from "@lightcone/base";
-import { normalizeName } from "@lightcone/notebook/exercises";
+import { normalizeName } from "@lightcone/cells/exercises";
 import { useEffect, useId, useState } from "react";
 import { useMessages } from "../../ui/page/language.tsx";
 

@@ -1,6 +1,6 @@
 /** What a student should know before handing in. */
 import type { assignmentMessages } from "@lightcone/base";
-import { sumPoints } from "@lightcone/notebook/exercises";
+import { sumPoints } from "@lightcone/cells/exercises";
 import type { ReactNode } from "react";
 import type { AssignmentData, Part } from "../../session/assignment/assignment.ts";
 import type { Row, View } from "../../session/assignment/assignment-session.ts";

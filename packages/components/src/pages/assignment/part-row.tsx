@@ -5,7 +5,7 @@ import {
   scoreAnswer,
   sumPoints,
   type ScoredTask,
-} from "@lightcone/notebook/exercises";
+} from "@lightcone/cells/exercises";
 import type { Part } from "../../session/assignment/assignment.ts";
 import type { AssignmentSession, Row } from "../../session/assignment/assignment-session.ts";
 import type { Outcome } from "../../session/assignment/results.ts";

@@ -1,4 +1,4 @@
-import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
+import type { BlockAnswer, BlockRequest } from "@lightcone/mdx/blocks";
 import { words } from "./words.ts";
 
 const patienceMs = 60_000;

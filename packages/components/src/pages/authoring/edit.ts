@@ -1,5 +1,5 @@
 /** Which block of the course the code in a cell is meant for. All functions are pure. */
-import type { Block } from "@lightcone/lessons/blocks";
+import type { Block } from "@lightcone/mdx/blocks";
 import type { Text } from "../../session/saved-work/versions.ts";
 
 export type Part = Block["part"];

@@ -1,8 +1,8 @@
 /** Writes a play into the cell that shows its scene, runs the cell to see that the new code is right, and saves it. */
 import { faultCode, type Fork, type ForkEdit, readExecution } from "@lightcone/diagrams/executions";
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { toInputId } from "@lightcone/notebook/inputs";
-import { formatSolution, insertSolution } from "@lightcone/notebook/with-solution";
+import { toInputId } from "@lightcone/cells/inputs";
+import { formatSolution, insertSolution } from "@lightcone/cells/with-solution";
 import { rewritten } from "../../figures/fork/into-code.ts";
 import type { Shown } from "../../session/result.ts";
 import { isInputChanged } from "../../session/current-inputs.ts";

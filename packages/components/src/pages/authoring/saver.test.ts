@@ -1,4 +1,4 @@
-import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
+import type { BlockAnswer, BlockRequest } from "@lightcone/mdx/blocks";
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openLesson } from "../../../test/open-lesson.ts";

@@ -1,5 +1,5 @@
 /** Saves the code of a lesson or a lab to the course, and keeps the browser's copies from hiding newer files. */
-import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
+import type { BlockAnswer, BlockRequest } from "@lightcone/mdx/blocks";
 import type { LessonState } from "../../session/lesson-state.ts";
 import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import { databaseName } from "../../session/saved-work/may-have-work.ts";

@@ -1,7 +1,7 @@
 import { forkQuestion, readForkAnswer } from "@lightcone/diagrams/executions";
 import { editsOf, goalOf, outcomeOf, type Turn } from "@lightcone/diagrams/game";
 import { writeScript } from "@lightcone/opponent/client";
-import { parseTestId } from "@lightcone/notebook/exercises";
+import { parseTestId } from "@lightcone/cells/exercises";
 import { useContext, useState } from "react";
 import { PictureIndexContext, ShownByContext } from "../../figures/context.ts";
 import type { PlayProps } from "../../figures/player/use-play.ts";

@@ -1,5 +1,5 @@
 import { examine, type Report } from "@lightcone/diagrams/reports";
-import { decodeExport } from "@lightcone/lessons/encodings";
+import { decodeExport } from "@lightcone/mdx/encodings";
 import { type Answer, refused, type Request } from "./messages.ts";
 import { unpack } from "./unpack.ts";
 

@@ -1,7 +1,7 @@
 /** Compares the work from an embed with the reader's saved work. All functions are pure. */
 import { cellMessages, translator } from "@lightcone/base";
-import { parseTestId } from "@lightcone/notebook/exercises";
-import { toInputId, type InputValue } from "@lightcone/notebook/inputs";
+import { parseTestId } from "@lightcone/cells/exercises";
+import { toInputId, type InputValue } from "@lightcone/cells/inputs";
 import { isInputChanged } from "../../session/current-inputs.ts";
 import { valueOf, valueText } from "../../session/inputs.ts";
 import type { Lesson } from "../../session/lesson.ts";

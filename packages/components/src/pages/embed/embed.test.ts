@@ -1,4 +1,4 @@
-import type { LessonCell, LessonInput } from "@lightcone/lessons";
+import type { LessonCell, LessonInput } from "@lightcone/mdx";
 import { describe, expect, test } from "vitest";
 import { initialState, type LessonState } from "../../session/lesson-state.ts";
 import { courseAround } from "../../lesson/cell/embedding/addresses.ts";

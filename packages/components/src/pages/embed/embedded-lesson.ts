@@ -1,6 +1,6 @@
 /** The part of a lesson that one embed needs. All functions are pure. */
-import type { LessonCell, LessonInput } from "@lightcone/lessons";
-import { createInputCell, toInputId, createNotebook } from "@lightcone/notebook";
+import type { LessonCell, LessonInput } from "@lightcone/mdx";
+import { createInputCell, toInputId, createNotebook } from "@lightcone/cells";
 import type { ExerciseData, Lesson } from "../../session/lesson.ts";
 
 /** An exercise with the solution that its lesson's page has. */

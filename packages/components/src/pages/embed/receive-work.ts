@@ -1,6 +1,6 @@
 /** Puts the work from a link into its lesson. The code never runs by itself, and never replaces saved work without a choice. */
 import { cellMessages, translator } from "@lightcone/base";
-import { toInputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/cells/inputs";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import type { LessonSession } from "../../session/session.ts";
 import { arrivalOf, cellOfWork } from "./arrival.ts";

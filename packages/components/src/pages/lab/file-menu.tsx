@@ -1,6 +1,6 @@
 import { labMessages, workMessages } from "@lightcone/base";
-import { decodeUnicode } from "@lightcone/lessons/encodings";
-import { readAnswerFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
+import { decodeUnicode } from "@lightcone/mdx/encodings";
+import { readAnswerFile, labAnswer, mostAnswerBytes } from "@lightcone/cells/exercises";
 import { useRef, useState, type ChangeEvent, type ComponentProps, type ReactNode } from "react";
 import { Note } from "../../ui/page/note.tsx";
 import { Menu } from "../../ui/menu.tsx";

@@ -1,4 +1,4 @@
-import { labAnswer } from "@lightcone/notebook/exercises";
+import { labAnswer } from "@lightcone/cells/exercises";
 import { VerdictView } from "../../lesson/exercise/verdict-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { answerIn, runOf, testOf, type StageData } from "../../session/lab/lab.ts";

@@ -1,5 +1,5 @@
 import { receiptMessages } from "@lightcone/base";
-import { labAnswer } from "@lightcone/notebook/exercises";
+import { labAnswer } from "@lightcone/cells/exercises";
 import { ReceiptForm } from "../../lesson/exercise/receipt-form.tsx";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { answerIn, passedVersion, receiptOf, type LabData } from "../../session/lab/lab.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { labMessages } from "@lightcone/base";
-import { hashText, labAnswer, listSuppliedFiles } from "@lightcone/notebook/exercises";
-import { listImpliedImports } from "@lightcone/notebook/implied-imports";
+import { hashText, labAnswer, listSuppliedFiles } from "@lightcone/cells/exercises";
+import { listImpliedImports } from "@lightcone/cells/implied-imports";
 import { useContext, useLayoutEffect, useState, useSyncExternalStore } from "react";
 import { useTextLanguage, useMessages, useTranslation } from "../../ui/page/language.tsx";
 import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts";

@@ -1,5 +1,5 @@
 import { exerciseMessages, labMessages } from "@lightcone/base";
-import { orderStages } from "@lightcone/notebook/exercises";
+import { orderStages } from "@lightcone/cells/exercises";
 import { useState } from "react";
 import { useNotebook } from "../../ui/page/context.ts";
 import { runOf, statusOf, type LabData, type StageData, type StageStatus } from "../../session/lab/lab.ts";

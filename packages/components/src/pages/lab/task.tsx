@@ -1,5 +1,5 @@
 import { labMessages } from "@lightcone/base";
-import { labAnswer, listSuppliedFiles } from "@lightcone/notebook/exercises";
+import { labAnswer, listSuppliedFiles } from "@lightcone/cells/exercises";
 import { useState, type ReactNode } from "react";
 import { Html } from "../../lesson/exercise/html.tsx";
 import { findMark } from "../../session/lesson-state.ts";

@@ -1,5 +1,5 @@
 "use client";
-import { hashText } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/cells/exercises";
 import { useContext, useLayoutEffect, useState, type ReactNode } from "react";
 import { SourceHost } from "../../ui/sources/source-view.tsx";
 import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts";

@@ -61,7 +61,7 @@ export function openSession<Own extends CourseSession>(
 
 /** The code that runs cells. It is loaded at the first use. */
 export const runnerParts = (urls: Urls, entryPoints: EntryPoints): RunnerParts => ({
-  notebook: onDemand(() => import("@lightcone/notebook")).load,
+  notebook: onDemand(() => import("@lightcone/cells")).load,
   sandbox: async () => (await load(() => import("@lightcone/sandbox"))).createSandbox({ url: urls.sandbox }),
   entryPoints: entryPoints.codeOf,
 });

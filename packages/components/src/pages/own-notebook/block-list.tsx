@@ -1,4 +1,4 @@
-import type { Block } from "@lightcone/lessons/notebook";
+import type { Block } from "@lightcone/mdx/notebook";
 import { memo } from "react";
 import { Menu, type MenuItem } from "../../ui/menu.tsx";
 import { CodeCell } from "./code-cell.tsx";

@@ -1,4 +1,4 @@
-import type { CodeBlock } from "@lightcone/lessons/notebook";
+import type { CodeBlock } from "@lightcone/mdx/notebook";
 
 type Settings = Pick<CodeBlock, "title" | "seed" | "budget">;
 

@@ -1,4 +1,4 @@
-import type { CodeBlock } from "@lightcone/lessons/notebook";
+import type { CodeBlock } from "@lightcone/mdx/notebook";
 import { useRef, useState } from "react";
 import { openImported } from "../../ui/sources/open-imported.ts";
 import { useRunActions } from "../../lesson/cell/cell-actions.ts";

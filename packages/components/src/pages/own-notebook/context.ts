@@ -1,5 +1,5 @@
 /** What the components of the notebook page share, beyond the parts that lessons have too. */
-import type { PictureFaults, SharedNotebook } from "@lightcone/lessons/notebook";
+import type { PictureFaults, SharedNotebook } from "@lightcone/mdx/notebook";
 import { createContext, useContext, useSyncExternalStore } from "react";
 import type { Draft, DraftStore } from "../../session/own-notebook/draft-store.ts";
 

@@ -1,5 +1,5 @@
 "use client";
-import { encodeLink } from "@lightcone/lessons/notebook";
+import { encodeLink } from "@lightcone/mdx/notebook";
 import { useEffect, useState } from "react";
 import { useNotebook } from "../../ui/page/context.ts";
 import { BlockList } from "./block-list.tsx";

@@ -1,12 +1,12 @@
 /** Makes a file from the open notebook, with its scenes as they are on the screen. Loaded on request. */
 import { faultCode } from "@lightcone/diagrams/executions";
-import type { PictureFaults } from "@lightcone/lessons/notebook";
+import type { PictureFaults } from "@lightcone/mdx/notebook";
 import {
   exportNotebook,
   type ChangedScene,
   type ExportFormat,
   type ExportSource,
-} from "@lightcone/notebook-files/export";
+} from "../../notebook-files/exchange/export-notebook.ts";
 import { currentResults } from "../../session/own-notebook/comparison.ts";
 import type { Content } from "../../session/own-notebook/draft.ts";
 import type { Play } from "../../session/play/play.ts";

@@ -1,8 +1,8 @@
 /** "Open in notebook": a lesson, or one of its cells, as the reader has it now. */
-import type { LessonCell, LessonInput } from "@lightcone/lessons";
-import type { Block, NotebookDocument } from "@lightcone/lessons/notebook";
-import * as notebook from "@lightcone/notebook";
-import { toInputId } from "@lightcone/notebook/inputs";
+import type { LessonCell, LessonInput } from "@lightcone/mdx";
+import type { Block, NotebookDocument } from "@lightcone/mdx/notebook";
+import * as notebook from "@lightcone/cells";
+import { toInputId } from "@lightcone/cells/inputs";
 import { chainFor } from "../../session/chain.ts";
 import { sourcesSeenBy } from "../../session/environment.ts";
 import { valueOf } from "../../session/inputs.ts";
@@ -35,7 +35,7 @@ export async function openInNotebook(session: LessonSession, cell: string | null
 }
 
 async function linkTo(made: NotebookDocument): Promise<string> {
-  const { encodeLink } = await load(() => import("@lightcone/lessons/notebook-link"));
+  const { encodeLink } = await load(() => import("@lightcone/mdx/notebook-link"));
   return pageAddress(
     `notebook/#${encodeLink({ notebook: made, release: "", fingerprints: {}, faults: [] })}`,
   );

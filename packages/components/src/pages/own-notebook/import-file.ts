@@ -8,7 +8,7 @@ type Imported =
 
 /** Reads a notebook from a file of any supported kind. Never rejects. */
 export async function importFile(file: File): Promise<Imported> {
-  const importer = await tryLoad(() => import("@lightcone/notebook-files/import"));
+  const importer = await tryLoad(() => import("../../notebook-files/exchange/import-notebook.ts"));
   if (importer === null) return { ok: false, message: cellMessages.english.notLoaded };
   // One byte beyond the limit is enough for the importer to refuse the file.
   const bytes = await file

@@ -1,4 +1,4 @@
-import type { LessonInput } from "@lightcone/lessons";
+import type { LessonInput } from "@lightcone/mdx";
 import { Choice, Editors, SeedStepper, Slider, Toggle } from "../../ui/inputs/inputs.tsx";
 
 const controls = { slider: Slider, choice: Choice, toggle: Toggle, seed: SeedStepper, editors: Editors };

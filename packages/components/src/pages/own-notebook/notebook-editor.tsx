@@ -1,6 +1,6 @@
 import { cellMessages } from "@lightcone/base";
 import { useEffect, useRef, useState } from "react";
-import type { ExportFormat } from "@lightcone/notebook-files/export";
+import type { ExportFormat } from "../../notebook-files/exchange/export-notebook.ts";
 import { useNotebook } from "../../ui/page/context.ts";
 import type { Urls } from "../../session/lesson.ts";
 import { offerFile } from "../../ui/offer-file.ts";

@@ -1,5 +1,5 @@
 /** Finds the notebook that an address names. */
-import { decodeLink, type SharedNotebook } from "@lightcone/lessons/notebook";
+import { decodeLink, type SharedNotebook } from "@lightcone/mdx/notebook";
 import type { Version } from "../../session/saved-work/work.ts";
 import { templates } from "./templates/index.ts";
 import { contentOf, untitled, type Content } from "../../session/own-notebook/draft.ts";

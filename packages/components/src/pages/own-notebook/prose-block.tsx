@@ -1,11 +1,5 @@
-import {
-  readBlocks,
-  writeBlock,
-  type Block,
-  type InputBlock,
-  type TextBlock,
-} from "@lightcone/lessons/notebook";
-import { toInputId } from "@lightcone/notebook/inputs";
+import { readBlocks, writeBlock, type Block, type InputBlock, type TextBlock } from "@lightcone/mdx/notebook";
+import { toInputId } from "@lightcone/cells/inputs";
 import { type ComponentProps, type KeyboardEvent, useId, useState } from "react";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";

@@ -1,4 +1,4 @@
-import type { PictureFaults } from "@lightcone/lessons/notebook";
+import type { PictureFaults } from "@lightcone/mdx/notebook";
 import { useEffect, useMemo, useState, type ReactNode } from "react";
 import { openEntryPoints } from "../../session/entry-points/entry-points.ts";
 import { NotebookContext, type CellWords, type NotebookParts } from "../../ui/page/context.ts";

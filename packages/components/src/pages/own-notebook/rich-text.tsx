@@ -1,4 +1,4 @@
-import { textTree, type TextNode } from "@lightcone/lessons/notebook";
+import { textTree, type TextNode } from "@lightcone/mdx/notebook";
 import { createElement, memo, type ComponentProps, type ElementType, type ReactNode } from "react";
 import * as boxes from "../../lesson/grammar/boxes.tsx";
 import { useOwnNotebook } from "./context.ts";

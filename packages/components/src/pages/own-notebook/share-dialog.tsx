@@ -1,4 +1,4 @@
-import { decodeLink, encodeLink, limits } from "@lightcone/lessons/notebook";
+import { decodeLink, encodeLink, limits } from "@lightcone/mdx/notebook";
 import { useEffect, useId, useMemo, useRef, useState } from "react";
 import { embedSnippet } from "../../lesson/cell/embedding/snippet.ts";
 import { useCells } from "../../ui/page/context.ts";

@@ -1,4 +1,4 @@
-import { withDependencies, type PictureFaults, type SharedNotebook } from "@lightcone/lessons/notebook";
+import { withDependencies, type PictureFaults, type SharedNotebook } from "@lightcone/mdx/notebook";
 import type { LessonState } from "../../session/lesson-state.ts";
 import { currentResult, fingerprintOf } from "../../session/own-notebook/comparison.ts";
 import { codeIn, type Content } from "../../session/own-notebook/draft.ts";

@@ -1,4 +1,4 @@
-import type { ExportFormat } from "@lightcone/notebook-files/export";
+import type { ExportFormat } from "../../notebook-files/exchange/export-notebook.ts";
 import { scenes, views } from "../../figures/drawing-code.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { useCells } from "../../ui/page/context.ts";

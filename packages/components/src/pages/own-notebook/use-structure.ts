@@ -1,4 +1,4 @@
-import { limits, type Block } from "@lightcone/lessons/notebook";
+import { limits, type Block } from "@lightcone/mdx/notebook";
 import { useEffect, useMemo, useState } from "react";
 import { useCells } from "../../ui/page/context.ts";
 import { isTyping } from "../../ui/shortcuts/single-keys.ts";

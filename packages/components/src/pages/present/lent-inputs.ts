@@ -1,5 +1,5 @@
 /** The page shows an input once, beside one cell. A slide with another output that follows the input borrows it from there. */
-import { toInputId } from "@lightcone/notebook/inputs";
+import { toInputId } from "@lightcone/cells/inputs";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import type { Lesson } from "../../session/lesson.ts";
 

@@ -1,6 +1,6 @@
 /** A lecturer presents a game whose sequence diagram is higher than a slide. */
-import { library } from "@lightcone/cell-library";
-import { executeChain } from "@lightcone/runtime";
+import { library } from "@lightcone/cells/library";
+import { executeChain } from "@lightcone/cells/runtime";
 import { expect as expectPage } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { cellOf } from "../../../test/examples/lesson.ts";

@@ -1,5 +1,5 @@
 /** A student works in the tab of a lesson, while another tab shows the assignment. */
-import * as notebook from "@lightcone/notebook";
+import * as notebook from "@lightcone/cells";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { cellOf } from "../../../test/examples/lesson.ts";
 import { openLesson } from "../../../test/open-lesson.ts";

@@ -4,7 +4,7 @@ import {
   type AssignmentReceipt,
   type DrillTry,
   type ReceiptAnswer,
-} from "@lightcone/notebook/exercises";
+} from "@lightcone/cells/exercises";
 import { createListeners } from "../listeners.ts";
 import type { RunRequest } from "../result.ts";
 import type { StorageTrouble } from "../saved-work.ts";

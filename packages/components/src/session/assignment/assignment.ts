@@ -1,8 +1,8 @@
 /** An assignment as its page has it. */
 import type { Translation } from "@lightcone/base";
-import type { FormerLesson } from "@lightcone/lessons";
-import type { ExerciseTest, PublishedCode } from "@lightcone/notebook";
-import type { DrillTerms, LabTests, ScoredTask } from "@lightcone/notebook/exercises";
+import type { FormerLesson } from "@lightcone/mdx";
+import type { ExerciseTest, PublishedCode } from "@lightcone/cells";
+import type { DrillTerms, LabTests, ScoredTask } from "@lightcone/cells/exercises";
 import type { LanguageMark } from "../lesson.ts";
 
 export type AssignmentData = {

@@ -3,7 +3,7 @@ import {
   normalizeName,
   countSolvedVariants,
   type DrillTry,
-} from "@lightcone/notebook/exercises";
+} from "@lightcone/cells/exercises";
 import type { AssignedDrill } from "./assignment.ts";
 
 /** How far a student is in a drill, and which variant comes next. */

@@ -1,6 +1,6 @@
 /** Runs the public checks that `grade` runs. This file loads only if there is an answer to check. */
-import { planJudging, type AnswerRequest } from "@lightcone/notebook";
-import { passesAll, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { planJudging, type AnswerRequest } from "@lightcone/cells";
+import { passesAll, type ReceiptAnswer } from "@lightcone/cells/exercises";
 import { judgmentIn } from "../judgment.ts";
 import type { CellResult } from "../result.ts";
 import { judgeStage } from "../lab/judge-stage.ts";

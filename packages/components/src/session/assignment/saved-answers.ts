@@ -1,4 +1,4 @@
-import type { ReceiptAnswer } from "@lightcone/notebook/exercises";
+import type { ReceiptAnswer } from "@lightcone/cells/exercises";
 import { findMark, initialState } from "../lesson-state.ts";
 import { createSavedWork, storageTrouble } from "../saved-work.ts";
 import type { SessionParts } from "../session.ts";

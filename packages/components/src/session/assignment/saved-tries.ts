@@ -1,5 +1,5 @@
 /** Follows the student's name, and the answers to the variants of assigned drills. */
-import { selectCountedTries, type DrillTry } from "@lightcone/notebook/exercises";
+import { selectCountedTries, type DrillTry } from "@lightcone/cells/exercises";
 import { initialState } from "../lesson-state.ts";
 import { createSavedWork, storageTrouble } from "../saved-work.ts";
 import { nameRow, type StudentName } from "../saved-work/student-name.ts";

@@ -1,5 +1,5 @@
-import { servicesImport } from "@lightcone/notebook/implied-imports";
-import { isCourseModule, mayImport, servicesModule } from "@lightcone/notebook/module-names";
+import { servicesImport } from "@lightcone/cells/implied-imports";
+import { isCourseModule, mayImport, servicesModule } from "@lightcone/cells/module-names";
 import type { EntryPointCode } from "@lightcone/sandbox";
 import { loadJson, loadText } from "../loading/files.ts";
 import type { Reference, ReferenceNames } from "./reference-names.ts";

@@ -1,10 +1,10 @@
 /** How the pages of labs and assignments judge a stage. They load this file when they need it. */
-import { labAnswer, toTestId, type LabTests, type SeedChoice } from "@lightcone/notebook/exercises";
-import { createStageRequest } from "@lightcone/notebook/labs";
+import { labAnswer, toTestId, type LabTests, type SeedChoice } from "@lightcone/cells/exercises";
+import { createStageRequest } from "@lightcone/cells/labs";
 import type { CellResult } from "../result.ts";
 import { failure, type Execute } from "../runner.ts";
 
-export { createTestCells } from "@lightcone/notebook/labs";
+export { createTestCells } from "@lightcone/cells/labs";
 
 export type StageCheck = {
   readonly tests: LabTests;

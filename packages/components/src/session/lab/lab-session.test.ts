@@ -1,5 +1,5 @@
-import * as notebook from "@lightcone/notebook";
-import { outlineTests } from "@lightcone/notebook/labs";
+import * as notebook from "@lightcone/cells";
+import { outlineTests } from "@lightcone/cells/labs";
 import { expect, onTestFinished, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { createLabSession } from "./lab-session.ts";

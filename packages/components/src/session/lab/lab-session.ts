@@ -1,4 +1,4 @@
-import { orderStages, labAnswer, toLabSlug } from "@lightcone/notebook/exercises";
+import { orderStages, labAnswer, toLabSlug } from "@lightcone/cells/exercises";
 import { initialState, type Run } from "../lesson-state.ts";
 import { createPlays } from "../play/plays.ts";
 import { createRunner } from "../runner.ts";

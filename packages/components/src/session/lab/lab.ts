@@ -5,8 +5,8 @@ import {
   receiptFormat,
   toTestId,
   type Receipt2,
-} from "@lightcone/notebook/exercises";
-import type { OutlinedTests } from "@lightcone/notebook/labs";
+} from "@lightcone/cells/exercises";
+import type { OutlinedTests } from "@lightcone/cells/labs";
 import { judgmentIn } from "../judgment.ts";
 import type { LessonState, Run } from "../lesson-state.ts";
 import { hasJudged } from "../rechecks.ts";

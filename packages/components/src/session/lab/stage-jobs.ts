@@ -1,5 +1,5 @@
 /** The jobs of a lab: the checks of a stage run with the answer. */
-import { labAnswer, type SeedChoice } from "@lightcone/notebook/exercises";
+import { labAnswer, type SeedChoice } from "@lightcone/cells/exercises";
 import type { CellSource } from "../result.ts";
 import { cannotRepeat, explain, type Ask, type Jobs } from "../runner.ts";
 import type { Store } from "../store.ts";

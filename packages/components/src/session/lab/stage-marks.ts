@@ -1,5 +1,5 @@
 /** How the marks of a lab's stages follow their checks. */
-import { hashText, labAnswer, toLabSlug } from "@lightcone/notebook/exercises";
+import { hashText, labAnswer, toLabSlug } from "@lightcone/cells/exercises";
 import { findMark, type Run } from "../lesson-state.ts";
 import { findStaleCode, recheckMarks, type RecheckOutcome, type RunUnseen } from "../rechecks.ts";
 import type { SavedWork } from "../saved-work.ts";

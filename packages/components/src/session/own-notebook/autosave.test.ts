@@ -1,4 +1,4 @@
-import { encodeLink } from "@lightcone/lessons/notebook";
+import { encodeLink } from "@lightcone/mdx/notebook";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { importChanges, planImport } from "../saved-work/import-work.ts";

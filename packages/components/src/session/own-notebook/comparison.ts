@@ -1,7 +1,7 @@
 /** Whether the reader's run of a shared notebook is the one that was shared. All functions are pure. */
-import type { Block, PictureFaults, SharedNotebook } from "@lightcone/lessons/notebook";
-import { hashText } from "@lightcone/notebook/exercises";
-import { toInputId } from "@lightcone/notebook/inputs";
+import type { Block, PictureFaults, SharedNotebook } from "@lightcone/mdx/notebook";
+import { hashText } from "@lightcone/cells/exercises";
+import { toInputId } from "@lightcone/cells/inputs";
 import type { LessonState } from "../lesson-state.ts";
 import { shownOutput } from "../shown-output.ts";
 import type { CellResult, Output } from "../result.ts";

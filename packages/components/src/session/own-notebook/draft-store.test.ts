@@ -1,4 +1,4 @@
-import type { Block } from "@lightcone/lessons/notebook";
+import type { Block } from "@lightcone/mdx/notebook";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createDraftStore } from "./draft-store.ts";

@@ -1,5 +1,5 @@
 /** The open notebook, with its history of edits. */
-import type { Block, CodeBlock, PictureFaults } from "@lightcone/lessons/notebook";
+import type { Block, CodeBlock, PictureFaults } from "@lightcone/mdx/notebook";
 import { createListeners } from "../listeners.ts";
 import { applyEdit, codeIn, newCode, untitled, type Content, type Edit, type Entry } from "./draft.ts";
 

@@ -1,5 +1,5 @@
 /** A notebook while the reader works on it, and the changes of its structure. All functions are pure. */
-import type { Block, CodeBlock, NotebookDocument, PictureFaults } from "@lightcone/lessons/notebook";
+import type { Block, CodeBlock, NotebookDocument, PictureFaults } from "@lightcone/mdx/notebook";
 
 /** Everything that is saved of a notebook. */
 export type Content = {

@@ -1,5 +1,5 @@
-import { decodeLink, encodeLink } from "@lightcone/lessons/notebook";
-import * as notebook from "@lightcone/notebook";
+import { decodeLink, encodeLink } from "@lightcone/mdx/notebook";
+import * as notebook from "@lightcone/cells";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { sandboxInNode } from "../../../test/sandbox-in-node.ts";
 import { drawingPauseMs } from "../runner.ts";

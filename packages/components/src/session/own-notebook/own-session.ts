@@ -1,8 +1,8 @@
 /** Runs the cells of a notebook. Unlike those of a lesson, they come and go, and all their code is the reader's. */
-import type { LessonCell, LessonInput } from "@lightcone/lessons";
-import { lessonOf, type Block } from "@lightcone/lessons/notebook";
-import * as notebook from "@lightcone/notebook";
-import { toInputId, type InputValue } from "@lightcone/notebook/inputs";
+import type { LessonCell, LessonInput } from "@lightcone/mdx";
+import { lessonOf, type Block } from "@lightcone/mdx/notebook";
+import * as notebook from "@lightcone/cells";
+import { toInputId, type InputValue } from "@lightcone/cells/inputs";
 import { createAutoRun } from "../auto-run.ts";
 import { cellJobs } from "../cell-jobs.ts";
 import { needsNow } from "../chain.ts";

@@ -1,5 +1,5 @@
 /** The reader's notebooks in this browser. */
-import { isNotebook, renameNotebookImports } from "@lightcone/lessons/notebook";
+import { isNotebook, renameNotebookImports } from "@lightcone/mdx/notebook";
 import { createKeeper, type Keeper } from "../saved-work/keeper.ts";
 import type { Place } from "../saved-work/places.ts";
 import { shelfSlug } from "../saved-work/shelf-slug.ts";

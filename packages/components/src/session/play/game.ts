@@ -1,8 +1,8 @@
 /** A game in its page: its goal, its inputs, and the code that produced it. */
 import type { playerMessages } from "@lightcone/base";
 import { goalOf, type StoredGoal } from "@lightcone/diagrams/game";
-import { hashText } from "@lightcone/notebook/exercises";
-import { createInputCell, toInputId, parseInputId } from "@lightcone/notebook/inputs";
+import { hashText } from "@lightcone/cells/exercises";
+import { createInputCell, toInputId, parseInputId } from "@lightcone/cells/inputs";
 import type { CellSource } from "../result.ts";
 import { isLocked, passedAnswer } from "../accepted.ts";
 import { valueOf } from "../inputs.ts";

@@ -50,7 +50,7 @@ export async function judgeAttack(
 /** Null if the code for this did not arrive. A notebook has no original code to compare with, and awards no marks. */
 async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game) {
   if (!isLesson(session)) return { isRealTry: false, objection: null };
-  const rules = await tryLoad(() => import("@lightcone/notebook/game-rules"));
+  const rules = await tryLoad(() => import("@lightcone/cells/game-rules"));
   if (rules === null) return null;
   const { cells } = session.store.get();
   const edits = ownCode.map(({ id, source }) => ({

@@ -1,15 +1,12 @@
 import { readFileSync } from "node:fs";
 import { gameMessages, languageMarkOf, sceneMessages, translator } from "@lightcone/base";
 import { deep } from "@lightcone/config/covered";
-import { translationFor } from "@lightcone/lessons/catalog";
+import { translationFor } from "@lightcone/mdx/catalog";
 import { expect, test } from "vitest";
 import { pseudoAreas, wordedScenes, wordedSequences } from "../../../test/other-packages.ts";
 import { wordedGames } from "../../../test/worded-games.ts";
 
-const file = new URL(
-  "../../../../lessons/test/translations/fixtures/1.2.0/translations.json",
-  import.meta.url,
-);
+const file = new URL("../../../../mdx/test/translations/fixtures/1.2.0/translations.json", import.meta.url);
 const released = JSON.parse(readFileSync(file, "utf8")).ru;
 const inEnglish = { scene: sceneMessages.english, game: gameMessages.english };
 const current = pseudoAreas([sceneMessages, gameMessages]);

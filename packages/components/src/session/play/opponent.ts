@@ -1,7 +1,7 @@
 /** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
 import { type GameSearchResult, isSameSetting, parseScript, searchGame } from "@lightcone/opponent/client";
-import { applySolution, listSettings } from "@lightcone/notebook/input-values";
+import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import { isLesson, runsCells } from "../session.ts";
 import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
 import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";

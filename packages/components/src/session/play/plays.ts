@@ -1,5 +1,5 @@
 /** Holds the plays of a page, which outlive their views. The rules are in `reduce.ts`, which a page loads with its first live scene. */
-import type { PictureFaults } from "@lightcone/lessons/notebook";
+import type { PictureFaults } from "@lightcone/mdx/notebook";
 import { createListeners } from "../listeners.ts";
 import type { GameAddress, SearchRequest } from "./games.ts";
 import type { Faults, Play } from "./play.ts";

@@ -8,7 +8,7 @@ import {
   readReplay,
   type ReplayQuestion,
 } from "@lightcone/opponent/client";
-import { type Setting, applySolution } from "@lightcone/notebook/input-values";
+import { type Setting, applySolution } from "@lightcone/cells/input-values";
 import { valueOf } from "../inputs.ts";
 import { awardMark, type Game } from "./game.ts";
 import type { FailedAttack, Play, ShownPlay } from "./play.ts";

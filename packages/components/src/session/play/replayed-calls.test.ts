@@ -1,9 +1,9 @@
 /** An attack on services, repeated against code that makes other calls. */
-import { library } from "@lightcone/cell-library";
+import { library } from "@lightcone/cells/library";
 import { readExecution } from "@lightcone/diagrams/executions";
 import { messageMenu, startOf } from "@lightcone/diagrams/game";
 import { stagingOf } from "@lightcone/diagrams/scene";
-import { executeChain } from "@lightcone/runtime";
+import { executeChain } from "@lightcone/cells/runtime";
 import { beforeAll, expect, test } from "vitest";
 
 beforeAll(() => library.load(["lightcone/simulation", "lightcone/services", "lightcone/diagrams/opponent"]));

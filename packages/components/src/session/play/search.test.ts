@@ -1,7 +1,7 @@
 import { gameMessages, translator } from "@lightcone/base";
 import { explainInconclusive, searchGame } from "@lightcone/opponent/client";
-import { translationFor } from "@lightcone/lessons/catalog";
-import { applySolution, listSettings } from "@lightcone/notebook/input-values";
+import { translationFor } from "@lightcone/mdx/catalog";
+import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import { expect, test } from "vitest";
 import { describeProgress } from "./search-progress.ts";
 import { verdictOn } from "./verdict.ts";

@@ -1,14 +1,14 @@
 /** The words that Lightcone puts into a scene of services, and under its failed checks, in other languages. */
 import { languageMarkOf } from "@lightcone/base";
-import { library } from "@lightcone/cell-library";
+import { library } from "@lightcone/cells/library";
 import { readExecution } from "@lightcone/diagrams/executions";
 import { translatedFinding } from "@lightcone/diagrams/failure";
 import { readFinding } from "@lightcone/diagrams/findings";
 import { messageMenu, startOf } from "@lightcone/diagrams/game";
 import { describeMoves } from "@lightcone/opponent/client";
 import { momentAt, momentWords, stagingOf, storyOf, wordedIn, wordingFor } from "@lightcone/diagrams/scene";
-import { translationFor } from "@lightcone/lessons/catalog";
-import { executeChain } from "@lightcone/runtime";
+import { translationFor } from "@lightcone/mdx/catalog";
+import { executeChain } from "@lightcone/cells/runtime";
 import { readFileSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 

@@ -14,7 +14,7 @@ import {
   type RunLimit,
   type Survived,
 } from "@lightcone/opponent/client";
-import type { Setting } from "@lightcone/notebook/input-values";
+import type { Setting } from "@lightcone/cells/input-values";
 import { valueText } from "../inputs.ts";
 import type { Purpose } from "./games.ts";
 import type { Game } from "./game.ts";

@@ -1,4 +1,4 @@
-import type { RenamedExercises } from "@lightcone/lessons/successors";
+import type { RenamedExercises } from "@lightcone/mdx/successors";
 
 /** Every page of a site knows under which slugs its course saves work, and the renamed exercises of each. */
 export const readCourseLessons = (): RenamedExercises =>

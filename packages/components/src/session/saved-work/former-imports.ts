@@ -1,6 +1,6 @@
 import { isRecord, isText, listOf, orAbsent, record } from "@lightcone/base";
-import { renameAnswerImports, renameImports } from "@lightcone/notebook/former-names";
-import type { Receipt } from "@lightcone/notebook/exercises";
+import { renameAnswerImports, renameImports } from "@lightcone/cells/former-names";
+import type { Receipt } from "@lightcone/cells/exercises";
 import type { Done, Json, Version } from "./work.ts";
 
 type Rows = { readonly edits: readonly Omit<Version, "id">[]; readonly progress: readonly Done[] };

@@ -1,5 +1,5 @@
 /** A saved choice is a list of positions. The keys that are saved with it find its options again after the author has moved them. */
-import { hashText } from "@lightcone/notebook/exercises";
+import { hashText } from "@lightcone/cells/exercises";
 import type { Answer, Json } from "./work.ts";
 
 type Option = { readonly label: string; readonly isRight: boolean };

@@ -1,7 +1,7 @@
 /** Reads those parts of a receipt that contain work. Its verdicts are ignored, because anyone can edit them. */
 import { isRecord, isText, listOf, orAbsent, record, restoreMessages, translator } from "@lightcone/base";
-import { receiptFormat, type Receipt4 } from "@lightcone/notebook/exercises";
-import { renameAnswerImports } from "@lightcone/notebook/former-names";
+import { receiptFormat, type Receipt4 } from "@lightcone/cells/exercises";
+import { renameAnswerImports } from "@lightcone/cells/former-names";
 import { isTry } from "./tries.ts";
 
 /** The same form for every version. */

@@ -1,6 +1,6 @@
 /** Turns a receipt into rows of saved work, so that the usual import can restore it. */
 import { restoreMessages, type Translator, translator } from "@lightcone/base";
-import { parseLabSlug, normalizeName } from "@lightcone/notebook/exercises";
+import { parseLabSlug, normalizeName } from "@lightcone/cells/exercises";
 import type { ReceiptContent } from "./read-receipt.ts";
 import { nameRow, studentNameIn } from "./student-name.ts";
 import { savedTry, triesIn, tryPrefix, type DrillName } from "./tries.ts";

@@ -1,5 +1,5 @@
 /** The marks of games whose cell was replaced, or whose repair has become an exercise. */
-import type { ReplacedGames } from "@lightcone/lessons/successors";
+import type { ReplacedGames } from "@lightcone/mdx/successors";
 import { achievementId, achievementOf } from "./game-progress.ts";
 import type { Done } from "./work.ts";
 

@@ -1,7 +1,7 @@
 /** The answers to the variants of assigned drills. Each is a row of its own beside the name, so no tab or import replaces one. */
 import { isBoolean, isInteger, isText, orAbsent, record } from "@lightcone/base";
 import { isDrillAnswer } from "@lightcone/diagrams/drill";
-import type { DrillTry } from "@lightcone/notebook/exercises";
+import type { DrillTry } from "@lightcone/cells/exercises";
 
 export type DrillName = {
   readonly slug: string;

@@ -1,5 +1,5 @@
 /** Which of the reader's code may run unasked. This is kept apart from the saved work, so no file or link can carry it. */
-import { renameImports } from "@lightcone/notebook/former-names";
+import { renameImports } from "@lightcone/cells/former-names";
 import type { CellSource } from "../result.ts";
 import type { CellWork } from "./cell-work.ts";
 import { listRenames, readCourseLessons } from "./course-lessons.ts";

@@ -1,6 +1,6 @@
 import { cellMessages, inOneLanguage } from "@lightcone/base";
-import type { LessonInput } from "@lightcone/lessons";
-import { type InputValue, toInputId } from "@lightcone/notebook/inputs";
+import type { LessonInput } from "@lightcone/mdx";
+import { type InputValue, toInputId } from "@lightcone/cells/inputs";
 import { type ReactNode, useId } from "react";
 import { useCells } from "../page/context.ts";
 import { useIsHydrated } from "../hydration.ts";

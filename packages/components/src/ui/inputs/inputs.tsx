@@ -1,6 +1,6 @@
 "use client";
 import { cellMessages } from "@lightcone/base";
-import type { LessonInput } from "@lightcone/lessons";
+import type { LessonInput } from "@lightcone/mdx";
 import { useState } from "react";
 import { useIsHydrated } from "../hydration.ts";
 import { valueText, isSeed } from "../../session/inputs.ts";

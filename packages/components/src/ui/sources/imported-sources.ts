@@ -1,5 +1,5 @@
-import { courseSources, packageTypes } from "@lightcone/notebook/module-names";
-import { findNeededSourceModules } from "@lightcone/notebook/root-module";
+import { courseSources, packageTypes } from "@lightcone/cells/module-names";
+import { findNeededSourceModules } from "@lightcone/cells/root-module";
 import type { EntryPoints, Sources } from "../../session/entry-points/entry-points.ts";
 import type { CellSource } from "../../session/result.ts";
 import type { Beginning, Opened } from "./source-view.tsx";

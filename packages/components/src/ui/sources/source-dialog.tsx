@@ -1,5 +1,5 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "react";
-import { tokenize } from "@lightcone/notebook/patterns";
+import { tokenize } from "@lightcone/cells/patterns";
 import type { Sources } from "../../session/entry-points/entry-points.ts";
 import { useBackToClose } from "../page/use-back-to-close.ts";
 import { isEntryPointFile } from "./imported-sources.ts";

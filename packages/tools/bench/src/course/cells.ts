@@ -1,4 +1,4 @@
-import { textsOf } from "@lightcone/lessons";
+import { textsOf } from "@lightcone/mdx";
 import type { Part } from "../part.ts";
 import { cellJobs, exerciseJobs, type Job } from "./requests.ts";
 import {

@@ -3,10 +3,10 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { names } from "@lightcone/cell-library";
-import { kernel } from "@lightcone/cell-library/kernel";
-import { mayImport, opponentModule } from "@lightcone/notebook/module-names";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import { names } from "@lightcone/cells/library";
+import { kernel } from "@lightcone/cells/library/kernel";
+import { mayImport, opponentModule, toWorkspaceName } from "@lightcone/cells/module-names";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import { type bundleDocument, bundleEntryPoint } from "@lightcone/sandbox/bundle";
 import { build } from "esbuild";
 import { cpuClock, launchChromium } from "../chromium.ts";
@@ -73,7 +73,7 @@ function entryPointsOf(requests: readonly RunRequest[], resolveDir: string): Pro
   return Promise.all(
     used.map(async (name) => {
       const key = join(resolveDir, name);
-      const entryPoint = name === opponentModule ? "@lightcone/opponent" : `@${name}`;
+      const entryPoint = toWorkspaceName(name);
       if (!bundles.has(key)) bundles.set(key, bundleEntryPoint({ entryPoint, core, resolveDir }));
       return { name, code: await bundles.get(key)! };
     }),

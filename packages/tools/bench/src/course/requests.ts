@@ -1,8 +1,8 @@
 /** The requests that the site sends to the sandbox when a reader runs a cell or checks a right answer. */
 import { cellRequests } from "@lightcone/authoring/check";
-import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
-import { createAnswerRequest, createNotebook } from "@lightcone/notebook";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/mdx";
+import { createAnswerRequest, createNotebook } from "@lightcone/cells";
+import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 
 export type Job = {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** Times the same jobs in the working tree and in an earlier commit, each with its own course and its own sandbox. */
 import { join } from "node:path";
-import { type CourseReader, type Loaded, openCourse } from "@lightcone/lessons/load";
+import { type CourseReader, type Loaded, openCourse } from "@lightcone/mdx/load";
 import { workspace } from "../checkout.ts";
 import type { Context } from "../part.ts";
 import { printTable } from "../table.ts";

@@ -1,5 +1,5 @@
 /** Notebooks of small cells, of which every fifth simulates a ping. */
-import { type CodeBlock, encodeLink, limits } from "@lightcone/lessons/notebook";
+import { type CodeBlock, encodeLink, limits } from "@lightcone/mdx/notebook";
 
 export type Sample = { readonly title: string; readonly cells: number; readonly fragment: string };
 

@@ -1,11 +1,11 @@
 /** Finds the games of a lesson in its recordings. */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import { createInputCell } from "@lightcone/notebook";
-import { listSettings } from "@lightcone/notebook/input-values";
-import type { CellResult } from "@lightcone/runtime";
+import type { LessonIR } from "@lightcone/mdx";
+import type { CourseReader } from "@lightcone/mdx/load";
+import { createInputCell } from "@lightcone/cells";
+import { listSettings } from "@lightcone/cells/input-values";
+import type { CellResult } from "@lightcone/cells/runtime";
 import type { Execution } from "@lightcone/simulation";
 import { cellJobs } from "../course/requests.ts";
 import type { Task, Variant } from "./search.ts";

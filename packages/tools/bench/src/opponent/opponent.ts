@@ -1,9 +1,9 @@
 /** Times the opponent in every game of the course. Each search has a new process. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { names } from "@lightcone/cell-library";
-import { textsOf } from "@lightcone/lessons";
-import { openCourse } from "@lightcone/lessons/load";
+import { names } from "@lightcone/cells/library";
+import { textsOf } from "@lightcone/mdx";
+import { openCourse } from "@lightcone/mdx/load";
 import { build } from "esbuild";
 import { cacheOf, workspace } from "../checkout.ts";
 import { valueOf } from "../course/sides.ts";

@@ -1,8 +1,8 @@
 /** Runs in the process that is measured. It asks the questions of "Attack my code", in the order of the page. */
-import { createLibrary } from "@lightcone/cell-library";
+import { createLibrary } from "@lightcone/cells/library";
 import type { AttackQuestion } from "@lightcone/opponent/client";
 import { answerAttack, type Attack } from "@lightcone/opponent";
-import { executeChain, type RunRequest } from "@lightcone/runtime";
+import { executeChain, type RunRequest } from "@lightcone/cells/runtime";
 import type { Meter, Run } from "@lightcone/simulation";
 import type { Cost } from "../workload.ts";
 

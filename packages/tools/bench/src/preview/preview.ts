@@ -3,15 +3,13 @@ import { existsSync } from "node:fs";
 import { cp, rename } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { workspace } from "../checkout.ts";
+import { locateCommand, workspace } from "../checkout.ts";
 import { inFreshCopy } from "../fresh-copy.ts";
 import type { Checkout, Part } from "../part.ts";
 import { median } from "../report.ts";
 import { printTable } from "../table.ts";
 import { node } from "../waits/sites.ts";
 import { edits, measureSaves, type Cost } from "./saves.ts";
-
-const command = "packages/cli/bin/lightcone.mjs";
 
 export const preview: Part = async ({ rounds, isSelected, earlier }) => {
   const chosen = edits.filter(({ title }) => isSelected(title));
@@ -24,9 +22,9 @@ export const preview: Part = async ({ rounds, isSelected, earlier }) => {
   const now: Cost[] = [];
   const before: Cost[] = [];
   for (let round = 0; round < rounds; round++) {
-    now.push(...(await measureSaves(join(workspace, command), chosen)));
+    now.push(...(await measureSaves(locateCommand(workspace), chosen)));
     if (earlier === null) continue;
-    before.push(...(await inPlatformOf(earlier, (copy) => measureSaves(join(copy, command), chosen))));
+    before.push(...(await inPlatformOf(earlier, (copy) => measureSaves(locateCommand(copy), chosen))));
   }
   for (const { title } of chosen) {
     const own = mediansOf(now, title);

@@ -1,7 +1,7 @@
 /** Checks the solution of each lab, on its page and with the command. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { workspace } from "../checkout.ts";
+import { locateCommand, workspace } from "../checkout.ts";
 import { inFreshCopy } from "../fresh-copy.ts";
 import type { Part } from "../part.ts";
 import { cpuMsOf } from "../preview/cpu-time.ts";
@@ -55,8 +55,7 @@ const checkByCommand = (lab: string): Case => ({
 });
 
 async function timeCommand(root: string, lab: string): Promise<Figures> {
-  const lightcone = (...args: string[]) =>
-    node([join(root, "packages/cli/bin/lightcone.mjs"), ...args], join(root, "content"));
+  const lightcone = (...args: string[]) => node([locateCommand(root), ...args], join(root, "content"));
   await lightcone("--version"); // a clone builds the command at its first use
   const cpuMsBefore = process.platform === "linux" ? cpuMsOf(process.pid) : null;
   const startMs = performance.now();

@@ -1,8 +1,8 @@
 /** Large simulated histories. The time does not include making them or reading a file. */
 import { casRegister, checkLinearizability, keyValue } from "@lightcone/checkers";
 import { checkTransactions } from "@lightcone/checkers/transactions";
-import * as objects from "../../../histories/src/linearizability/fixtures/recorded.ts";
-import * as database from "../../../histories/src/transactions/fixtures/database.ts";
+import * as objects from "../../../../histories/src/linearizability/fixtures/recorded.ts";
+import * as database from "../../../../histories/src/transactions/fixtures/database.ts";
 import type { Workload } from "../workload.ts";
 
 const size = 100_000;

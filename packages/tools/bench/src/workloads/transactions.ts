@@ -1,8 +1,8 @@
 /** The figures of the transaction checker in docs/performance.md. */
 import { checkTransactions } from "@lightcone/checkers/transactions";
-import { record, type Recording } from "../../../histories/src/transactions/fixtures/database.ts";
-import type { StrongLevel } from "../../../histories/src/transactions/levels.ts";
-import { checkStrongLevel } from "../../../histories/src/transactions/strong-levels.ts";
+import { record, type Recording } from "../../../../histories/src/transactions/fixtures/database.ts";
+import type { StrongLevel } from "../../../../histories/src/transactions/levels.ts";
+import { checkStrongLevel } from "../../../../histories/src/transactions/strong-levels.ts";
 import type { Workload } from "../workload.ts";
 
 const check = ({ transactions = 100_000, ...rest }: Partial<Recording>, level?: StrongLevel) => ({

@@ -22,13 +22,11 @@ const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: root, encoding: "utf8", maxBuffer: Infinity });
 
 // The command is a later layer, so only this test reads its sources.
-const { sourceFiles, sourceHash } = await import(
-  /* @vite-ignore */ join(root, "packages/cli/build/sources.mjs")
-);
+const { sourceFiles, sourceHash } = await import(/* @vite-ignore */ join(root, "apps/cli/build/sources.mjs"));
 const commandSources: string[] = sourceFiles();
-const lightcone = "packages/cli/bin/lightcone.mjs";
-const commandBuild = "packages/cli/build/build.mjs";
-const commandHash = "packages/cli/build/hash.mjs";
+const lightcone = "apps/cli/bin/lightcone.mjs";
+const commandBuild = "apps/cli/build/build.mjs";
+const commandHash = "apps/cli/build/hash.mjs";
 
 const { cached, groups }: { cached: Task[]; groups: Record<string, string[]> } = JSON.parse(
   node("--import", "tsx/esm", join(import.meta.dirname, "print-tasks.ts")),
@@ -62,12 +60,12 @@ function testsOfVitest({ command }: Task): string[] {
 
 /** The modules that a task gives to a tool, which neither its command nor an import shows. */
 const givenToTools: Record<string, string[]> = {
-  "lightcone:lint": ["packages/config/lint/plugin.mjs"],
+  "lightcone:lint": ["packages/tools/config/lint/plugin.mjs"],
   "@lightcone/site:build": [lightcone],
   "@lightcone/site-e2e:sites": [lightcone],
   "@lightcone/site:compile": sources(/^apps\/site\/(app\/.*\.tsx?|[^/]+\.(ts|mjs))$/),
   "@lightcone/site:cell-modules": sources(
-    /^(apps\/site\/sandbox|packages\/((cell-library|matrix|protocols|sandbox|services)\/src|site-builder\/src\/service-worker))\/.*\.ts$/,
+    /^(apps\/site\/sandbox|packages\/((protocols|sandbox|services)\/src|cells\/src\/library|protocols\/matrix|site-builder\/src\/service-worker))\/.*\.ts$/,
   ),
 };
 
@@ -132,12 +130,12 @@ test.each([
   ["@lightcone/site:compile", "histories"],
   ["@lightcone/site:build", "authoring"],
   ["@lightcone/site-e2e:e2e-lessons", "content"],
-  ["lightcone:lessons", "runtime"],
+  ["lightcone:lessons", "cells"],
   ["lightcone:test-core", "recorder"],
   ["lightcone:test-manual", "release"], // a guide quotes a fixture
   ["@lightcone/authoring:test-integration", "site-builder"], // a part of the built command
-  ["@lightcone/authoring:test-integration", "cell-library"], // imported by a module that a test names
-  ["@lightcone/cli:test-integration", "processes"],
+  ["@lightcone/authoring:test-integration", "cells"], // imported by a module that a test names
+  ["@lightcone/cli:test-integration", "authoring"],
   ["@lightcone/components:test-browser", "site"], // its style sheets
 ])("the comparison notices if %s misses the package %s", (id, name) => {
   const task = taskNamed(id);
@@ -181,7 +179,8 @@ function rerunAfter(path: string): string[] {
 const runnersOf = (path: string, tasks = checked) =>
   tasks.filter((task) => task.command.startsWith("vitest") && firstModules(task).includes(path));
 
-const advice = "Give the package the target of this kind; see packages/config/README.md#targets-of-tests";
+const advice =
+  "Give the package the target of this kind; see packages/tools/config/README.md#targets-of-tests";
 
 test("`npm run check` runs each test file once", () => {
   const missed = vitestFiles.filter((path) => runnersOf(path).length !== 1);
@@ -213,8 +212,8 @@ test("an edited test file reruns only its own target", () => {
 test.each([
   ["a test of the site", /\.spec\.ts$/, ["site-e2e:e2e-quick"]],
   ["a test of types", /\.test-d\.ts$/, []],
-  ["a source of recorder", /^packages\/recorder\/src\//, ["test-platform"]],
-  ["a source of bench", /^packages\/bench\/src\//, ["bench:test-integration"]],
+  ["a source of recorder", /^packages\/tools\/recorder\/src\//, ["test-platform"]],
+  ["a source of bench", /^packages\/tools\/bench\/src\//, ["bench:test-integration"]],
   [
     "a style sheet of components",
     /^packages\/components\/.*\.css$/,
@@ -259,7 +258,7 @@ test("the root's targets depend only on existing tasks", () => {
 });
 
 test.each([
-  ["packages/recorder/src/arguments.ts", ["recorder"]],
+  ["packages/tools/recorder/src/arguments.ts", ["recorder"]],
   ["docs/grading.md", []],
 ])("after a change of %s, `nx affected` tests only what can reach it", (file, packages) => {
   const nx = createRequire(import.meta.url).resolve("nx/bin/nx.js");

@@ -11,10 +11,10 @@ const engines = { node: "^20.19.0 || ^22.13.0 || >=24.0.0" };
 /** A clone with only the script, the manifest, a lockfile, and a fake npm that only writes its own lockfile. */
 beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), "lightcone-clone-"));
-  mkdirSync(join(clone, "packages/config/bin"), { recursive: true });
+  mkdirSync(join(clone, "packages/tools/config/bin"), { recursive: true });
   cpSync(
     resolve(import.meta.dirname, "../../bin/install.mjs"),
-    join(clone, "packages/config/bin/install.mjs"),
+    join(clone, "packages/tools/config/bin/install.mjs"),
   );
   writeFileSync(join(clone, "package.json"), JSON.stringify({ engines }));
   lock("package-lock.json", { idb: { version: "8.0.4" } });
@@ -30,12 +30,16 @@ const npm = (script: string) =>
 /** Writes a lockfile with these packages, the root and a project. */
 function lock(path: string, names: Record<string, { version: string; optional?: boolean }>) {
   const installed = Object.entries(names).map(([name, entry]) => [`node_modules/${name}`, entry]);
-  const packages = { "": {}, "packages/config": { version: "0.1.0" }, ...Object.fromEntries(installed) };
+  const packages = {
+    "": {},
+    "packages/tools/config": { version: "0.1.0" },
+    ...Object.fromEntries(installed),
+  };
   writeFileSync(join(clone, path), JSON.stringify({ packages }));
 }
 
 function install({ node = [] as string[] } = {}) {
-  const script = join(clone, "packages/config/bin/install.mjs");
+  const script = join(clone, "packages/tools/config/bin/install.mjs");
   const env = { ...process.env, npm_execpath: join(clone, "npm.cjs") };
   const { status, stdout, stderr } = spawnSync(process.execPath, [...node, script], {
     encoding: "utf8",

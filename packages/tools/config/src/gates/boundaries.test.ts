@@ -7,24 +7,24 @@ const byPath = "must be relative and stay in its package";
 const undeclared = "is not a dependency";
 
 testLint([
-  ["packages/notebook/src/*.ts", 'import "@lightcone/simulation";', forbidden],
+  ["packages/mdx/src/*.ts", 'import "@lightcone/simulation";', forbidden],
   ["packages/simulation/src/*.ts", 'import "@lightcone/diagrams";', forbidden],
   ["packages/simulation/src/*.test.ts", 'import "@lightcone/diagrams";', forbidden],
   ["packages/diagrams/src/*.ts", 'import "@lightcone/components";', forbidden],
-  ["packages/runtime/src/*.ts", 'import "@lightcone/sandbox";', forbidden],
+  ["packages/cells/src/library/*.ts", 'import "@lightcone/sandbox";', forbidden],
   ["packages/sandbox/src/*.ts", 'import "@lightcone/simulation";', forbidden],
   ["packages/components/src/*.tsx", 'import "@lightcone/protocols/ping";', forbidden],
-  ["packages/config/src/*.ts", 'import "@lightcone/base";', forbidden],
-  ["content/*.ts", 'import "@lightcone/notebook";', forbidden],
+  ["packages/tools/config/src/*.ts", 'import "@lightcone/base";', forbidden],
+  ["content/*.ts", 'import "@lightcone/mdx";', forbidden],
   ["*.config.ts", 'import "@lightcone/simulation";', forbidden],
   ["packages/diagrams/src/*.ts", 'import "@lightcone/simulation";'],
 
   // Every way to import counts.
-  ["packages/notebook/src/*.ts", 'export type { Execution } from "@lightcone/simulation";', forbidden],
-  ["packages/notebook/src/*.ts", 'export * from "@lightcone/simulation";', forbidden],
-  ["packages/notebook/src/*.ts", 'await import("@lightcone/simulation");', forbidden],
-  ["packages/notebook/src/*.mjs", 'require("@lightcone/simulation");', forbidden],
-  ["packages/notebook/src/*.mjs", 'require.resolve("@lightcone/simulation");', forbidden],
+  ["packages/mdx/src/*.ts", 'export type { Execution } from "@lightcone/simulation";', forbidden],
+  ["packages/mdx/src/*.ts", 'export * from "@lightcone/simulation";', forbidden],
+  ["packages/mdx/src/*.ts", 'await import("@lightcone/simulation");', forbidden],
+  ["packages/mdx/src/*.mjs", 'require("@lightcone/simulation");', forbidden],
+  ["packages/mdx/src/*.mjs", 'require.resolve("@lightcone/simulation");', forbidden],
 
   // Paths are for the own package, and names for the others.
   ["packages/diagrams/src/*.ts", 'import "../../simulation/src/index.ts";', byPath],
@@ -34,8 +34,8 @@ testLint([
   ["packages/diagrams/src/*.ts", 'import "../../../node_modules/immer/dist/immer.mjs";', byPath],
   ["packages/diagrams/src/*.ts", 'import "@lightcone/diagrams";', "by a relative path"],
   ["packages/diagrams/test/*.ts", 'import "../src/index.ts";'],
-  ["packages/bench/src/workloads/*.ts", 'import "../../../checkers/src/fixtures/a.ts";'],
-  ["packages/bench/src/workloads/*.ts", 'import "../../../cli/src/root.ts";', byPath],
+  ["packages/tools/bench/src/workloads/*.ts", 'import "../../../../checkers/src/fixtures/a.ts";'],
+  ["packages/tools/bench/src/workloads/*.ts", 'import "../../../../../apps/cli/src/root.ts";', byPath],
 
   // Sources declare their dependencies.
   ["packages/simulation/src/*.ts", 'import "vitest";', undeclared],
@@ -43,7 +43,7 @@ testLint([
   ["packages/simulation/src/*.ts", 'import "immer";'],
   ["packages/diagrams/src/*.ts", 'import "@lightcone/simulation/src/parts.ts";', "Import an entry point"],
   ["packages/simulation/src/*.test.ts", 'import "vitest";'],
-  ["packages/cli/src/*.ts", 'import "node:fs";'],
+  ["apps/cli/src/*.ts", 'import "node:fs";'],
 
   // Tests, evidence, benchmarks and configuration may import more layers.
   ["packages/simulation/src/*.ts", 'import "@lightcone/config/covered";', "allows: base."],
@@ -56,15 +56,18 @@ testLint([
 
   // Only courses use the public names.
   ["content/lessons/a/exercises/*/start.ts", 'import "lightcone/simulation";'],
-  ["packages/cli/template/*.ts", 'import "lightcone/simulation";'],
-  ["packages/notebook/src/*.test.ts", 'import "lightcone/simulation";', "Only courses"],
+  ["apps/cli/template/*.ts", 'import "lightcone/simulation";'],
+  ["packages/cells/src/analysis/*.test.ts", 'import "lightcone/simulation";', "Only courses"],
 
   // Some layers may import only some entry points.
-  ["packages/runtime/src/*.ts", 'import "@lightcone/simulation/arithmetic";'],
-  ["packages/runtime/src/*.ts", 'export * from "@lightcone/simulation";', "works with any library"],
-  ["packages/runtime/src/*.ts", 'import "@lightcone/simulation/parts";', "works with any library"],
-  ["packages/components/src/*.ts", 'export * from "@lightcone/lessons/compile";', "It needs Node"],
-  ["packages/notebook-files/src/*.ts", 'import "@lightcone/lessons/load";', "It needs Node"],
+  ["packages/cells/src/analysis/*.ts", 'import "@lightcone/simulation";', "must not need the simulator"],
+  ["packages/cells/src/runtime/*.ts", 'import "@lightcone/protocols/ping";', "works with any library"],
+  ["packages/components/src/*.ts", 'import "@lightcone/cells/library";', "Only the worker"],
+  ["packages/cells/src/runtime/*.ts", 'import "@lightcone/simulation/arithmetic";'],
+  ["packages/cells/src/runtime/*.ts", 'export * from "@lightcone/simulation";', "works with any library"],
+  ["packages/cells/src/runtime/*.ts", 'import "@lightcone/simulation/parts";', "works with any library"],
+  ["packages/components/src/*.ts", 'export * from "@lightcone/mdx/compile";', "It needs Node"],
+  ["packages/components/src/notebook-files/*.ts", 'import "@lightcone/mdx/load";', "It needs Node"],
   ["packages/sandbox/src/*.ts", 'import "node:fs/promises";', "It needs Node"],
   ["packages/sandbox/src/*.test.ts", 'import "node:fs";'],
 ]);
@@ -72,10 +75,10 @@ testLint([
 describe("started in the folder of a project", () => {
   testLint(
     [
-      ["packages/notebook/src/*.ts", 'import "@lightcone/simulation";', forbidden],
-      ["packages/notebook/src/*.ts", "Date.now();", "virtual time"],
+      ["packages/cells/src/library/*.ts", 'import "@lightcone/sandbox";', forbidden],
+      ["packages/cells/src/analysis/*.ts", "Date.now();", "virtual time"],
     ],
-    "packages/notebook",
+    "packages/cells",
   );
 });
 
@@ -97,8 +100,8 @@ describe("the table of layers", () => {
 
   test.each([
     ["pure", []],
-    // The main entry point of `lessons` runs anywhere, and the tasks of the site run in Node.
-    ["browser", ["lessons", "site-builder"]],
+    // The main entry point of `mdx` runs anywhere, and the tasks of the site run in Node.
+    ["browser", ["mdx", "site-builder"]],
     // These have entry points for Node.
     ["node", ["sandbox", "site"]],
   ])("lets %s layers import only their own platform, pure layers and %j", (platform, exceptions) => {

@@ -38,8 +38,8 @@ export function testLint(cases: readonly LintCase[], folder = "."): void {
 const settings = [
   ".oxlintrc.json",
   "node_modules/@oxlint/plugins",
-  "packages/config/layers.mjs",
-  "packages/config/lint",
+  "packages/tools/config/layers.mjs",
+  "packages/tools/config/lint",
   ...Object.values(layers).map(({ folder }) => `${folder}/package.json`),
 ];
 

@@ -49,7 +49,7 @@ test("no import brings the types of the browser or of Node into a pure package",
   const project = join(mkdtempSync(join(tmpdir(), "pure-")), "tsconfig.json");
   onTestFinished(() => rmSync(dirname(project), { recursive: true }));
   const config = {
-    extends: join(root, "packages/config/tsconfig/pure.json"),
+    extends: join(root, "packages/tools/config/tsconfig/pure.json"),
     include: found.flatMap(({ include }) => include),
     exclude: found.flatMap(({ exclude }) => exclude),
   };

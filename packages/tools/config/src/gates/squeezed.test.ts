@@ -9,7 +9,7 @@ testLint([
   [source, "export const f = (g: () => void) => (g(), 2);", "two statements"],
   [source, "export const [a] = [...new Set([1])];"],
   [source, "for (let i = 0, j = 9; i < j; i++, j--) continue;"],
-  ["packages/cli/build/*.mjs", joined, "one declaration for each variable"],
+  ["apps/cli/build/*.mjs", joined, "one declaration for each variable"],
   ["content/lessons/a/exercises/*/solution.ts", joined],
   ["content/labs/a/stages/*/reference.ts", joined],
 ]);

@@ -7,7 +7,7 @@ test("a run with an unhandled rejection fails, and prints what its tests covered
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [join(root, "node_modules/vitest/vitest.mjs"), "run", "--dir", "src/fixtures/test-run"],
-    { cwd: join(root, "packages/config"), encoding: "utf8" },
+    { cwd: join(root, "packages/tools/config"), encoding: "utf8" },
   );
   expect(stdout).toContain("Covered 1,234 seeds and 10 states.");
   expect(stderr).toContain("nobody waits for this");

@@ -38,7 +38,7 @@ testLint([
   // The category `correctness` covers sources, scripts and tests. An exempt file is exempt from only one rule.
   [source, "export const has = (a) => a === NaN;", "use-isnan"],
   [testFile, "await Promise.all([await f(), g()]);", "no-await-in-promise-methods"],
-  ["packages/config/bin/*.mjs", 'new Error("never thrown");', "missing-throw"],
+  ["packages/tools/config/bin/*.mjs", 'new Error("never thrown");', "missing-throw"],
   ["packages/simulation/src/trace/table.ts", "f(new Array(3));"],
   ["packages/simulation/src/engine/network.ts", "export const has = (a) => a === NaN;", "use-isnan"],
   ["packages/simulation/src/trace/*.ts", "f(new Array(3));", "no-new-array"],

@@ -24,7 +24,7 @@ function workspace(changes: Record<string, Json | string | null> = {}): File[] {
       dependencies: Object.fromEntries(imports.map((layer) => [`@lightcone/${layer}`, "*"])),
     }),
     json(`${folder}/tsconfig.json`, {
-      extends: `${folder === "content" ? "../packages" : ".."}/config/tsconfig/pure.json`,
+      extends: `${folder === "content" ? "../packages" : ".."}/tools/config/tsconfig/pure.json`,
       exclude: ["src/**/*.test.ts"],
     }),
     { path: `${folder}/README.md`, text: "" },
@@ -49,14 +49,14 @@ test("accepts a correct workspace", () => {
 describe("projects and layers", () => {
   test("reports a wrong name and a dependency that the layers forbid", () => {
     const files = workspace({
-      "packages/notebook/package.json": {
+      "packages/mdx/package.json": {
         name: "notebook",
         dependencies: { "@lightcone/simulation": "*", acorn: "8.0.0" },
       },
     });
     expect(layerProblems(files)).toEqual([
-      'packages/notebook/package.json: name: "notebook" should be "@lightcone/notebook"',
-      'packages/notebook/package.json: forbidden dependencies: "@lightcone/simulation" should be ""',
+      'packages/mdx/package.json: name: "notebook" should be "@lightcone/mdx"',
+      'packages/mdx/package.json: forbidden dependencies: "@lightcone/simulation" should be ""',
     ]);
   });
 
@@ -66,24 +66,24 @@ describe("projects and layers", () => {
       json("packages/stray/package.json", {}),
     ];
     expect(layerProblems(files)).toEqual([
-      "packages/stray: missing in packages/config/layers.mjs; add it with the layers that it may import",
-      "packages/diagrams: listed in packages/config/layers.mjs, but has no package.json",
+      "packages/stray: missing in packages/tools/config/layers.mjs; add it with the layers that it may import",
+      "packages/diagrams: listed in packages/tools/config/layers.mjs, but has no package.json",
     ]);
   });
 });
 
 test("reports a missing README, and missing, broken and wildcard entry points", () => {
   const files = workspace({
-    "packages/notebook/README.md": null,
-    "packages/runtime/package.json": { exports: undefined },
+    "packages/base/README.md": null,
+    "packages/services/package.json": { exports: undefined },
     "packages/diagrams/package.json": { exports: { "./chart": "./src/chart.ts" } },
-    "packages/lessons/package.json": { exports: { "./*": "./src/index.ts" } },
+    "packages/mdx/package.json": { exports: { "./*": "./src/index.ts" } },
   });
   expect(entryPointProblems(files)).toEqual([
-    "packages/notebook: no README.md",
-    'packages/runtime/package.json: no entry point in "exports"',
+    "packages/base: no README.md",
+    'packages/services/package.json: no entry point in "exports"',
     'packages/diagrams/package.json: the entry point "./chart" names a missing file, ./src/chart.ts',
-    'packages/lessons/package.json: the entry point "./*" exports every file; list them',
+    'packages/mdx/package.json: the entry point "./*" exports every file; list them',
   ]);
 });
 
@@ -91,27 +91,27 @@ test("reports a project that does not use the shared configuration", () => {
   const files = workspace({});
   files.push(
     { path: "vitest.config.ts", text: "" },
-    { path: "packages/notebook/.oxlintrc.json", text: "" },
-    { path: "packages/notebook/vitest.config.ts", text: "" },
+    { path: "packages/cells/.oxlintrc.json", text: "" },
+    { path: "packages/cells/vitest.config.ts", text: "" },
   );
   expect(presetProblems(files)).toEqual([
-    "packages/notebook/.oxlintrc.json: remove it; the settings at the root serve all projects",
-    "packages/notebook/vitest.config.ts: remove it; the settings at the root serve all projects",
+    "packages/cells/.oxlintrc.json: remove it; the settings at the root serve all projects",
+    "packages/cells/vitest.config.ts: remove it; the settings at the root serve all projects",
   ]);
 });
 
 test("reports a pure package that could use Node", () => {
   const files = workspace({
     "packages/simulation/tsconfig.json": { compilerOptions: { types: ["node"] } },
-    "packages/protocols/tsconfig.json": { extends: "../config/tsconfig/node.json" },
-    "packages/runtime/tsconfig.json": { exclude: [] },
-    "packages/notebook/tsconfig.json": null,
+    "packages/protocols/tsconfig.json": { extends: "../tools/config/tsconfig/node.json" },
+    "packages/cells/tsconfig.json": { exclude: [] },
+    "packages/diagrams/tsconfig.json": null,
   });
   expect(purityProblems(files)).toEqual([
     "packages/simulation/tsconfig.json: remove compilerOptions, which could add browser or Node types",
     "packages/protocols/tsconfig.json: it must extend config's pure.json",
-    "packages/notebook/tsconfig.json: missing",
-    'packages/runtime/tsconfig.json: it must exclude "src/**/*.test.ts", which may use Node',
+    "packages/diagrams/tsconfig.json: missing",
+    'packages/cells/tsconfig.json: it must exclude "src/**/*.test.ts", which may use Node',
   ]);
 });
 

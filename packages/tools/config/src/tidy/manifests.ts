@@ -45,13 +45,13 @@ export function layerProblems(files: readonly File[]): string[] {
   return [
     ...unknown.map(
       (folder) =>
-        `${folder}: missing in packages/config/layers.mjs; add it with the layers that it may import`,
+        `${folder}: missing in packages/tools/config/layers.mjs; add it with the layers that it may import`,
     ),
     ...[...expected].flatMap(([folder, { name, layer }]) => {
       const manifest = found.get(folder);
       return manifest
         ? declared(manifest, name, layer)
-        : [`${folder}: listed in packages/config/layers.mjs, but has no package.json`];
+        : [`${folder}: listed in packages/tools/config/layers.mjs, but has no package.json`];
     }),
   ];
 }
@@ -126,7 +126,7 @@ export function purityProblems(files: readonly File[]): string[] {
     );
     const excludesTests = (config.exclude ?? []).includes("src/**/*.test.ts");
     return [
-      ...(base === "packages/config/tsconfig/pure.json"
+      ...(base === "packages/tools/config/tsconfig/pure.json"
         ? []
         : [`${path}: it must extend config's pure.json`]),
       ...(Object.keys(config.compilerOptions ?? {}).some((option) => option !== "paths")

@@ -13,7 +13,7 @@ test("an area must be in the catalog", () => {
 test("tests and unrelated code do not count as uses of a message", () => {
   const files = [
     area,
-    { path: "packages/lessons/src/translations/catalog.ts", text: "[aMessages]" },
+    { path: "packages/mdx/src/translations/catalog.ts", text: "[aMessages]" },
     { path: "one/a.ts", text: 'translator(aMessages)("yes")' },
     { path: "one/a.test.ts", text: '"no"' },
     { path: "other/b.ts", text: '"no"' },

@@ -5,7 +5,7 @@ import type { File } from "../workspace.ts";
 export function messageProblems(files: readonly File[]): string[] {
   const sources = files.filter(({ path }) => /(?<!\.test)\.tsx?$/.test(path));
   const catalog = sources.find(({ path }) => path.endsWith("/translations/catalog.ts"))?.text ?? "";
-  const code = sources.filter(({ path }) => !/^packages\/(?:base|lessons\/src\/translations)\//.test(path));
+  const code = sources.filter(({ path }) => !/^packages\/(?:base|mdx\/src\/translations)\//.test(path));
   return sources
     .filter(({ path }) => path.startsWith("packages/base/src/messages/"))
     .flatMap(({ path, text }) => {

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 
-const advice = `The public API differs from packages/release/api-report.txt. Whatever a guide or a lesson shows must keep working.
+const advice = `The public API differs from packages/tools/release/api-report.txt. Whatever a guide or a lesson shows must keep working.
 If you meant the change, run \`npm run api\` and commit the report.`;
 
 /**

@@ -1,4 +1,4 @@
-import { notebookOfLesson } from "@lightcone/lessons/notebook";
+import { notebookOfLesson } from "@lightcone/mdx/notebook";
 import { course } from "../../../../src/content.ts";
 import { creditMarkdown } from "../../../../src/credit.ts";
 

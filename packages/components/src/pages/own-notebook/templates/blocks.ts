@@ -1,5 +1,5 @@
 /** The parts of a template. A text or a source may begin and end with a line break, which is removed. */
-import type { Block, InputBlock, NotebookDocument } from "@lightcone/lessons/notebook";
+import type { Block, InputBlock, NotebookDocument } from "@lightcone/mdx/notebook";
 
 export type Template = {
   readonly id: string;
