@@ -7,8 +7,8 @@ import * as impossibility from "@lightcone/checkers/impossibility";
 import * as judge from "@lightcone/checkers/judge";
 import * as transactions from "@lightcone/checkers/transactions";
 import * as diagrams from "@lightcone/diagrams";
-import * as lessons from "@lightcone/mdx";
-import * as notebook from "@lightcone/cells";
+import * as mdx from "@lightcone/mdx";
+import * as cells from "@lightcone/cells";
 import * as inputs from "@lightcone/cells/inputs";
 import * as abd from "@lightcone/protocols/abd";
 import * as floodSet from "@lightcone/protocols/flood-set";
@@ -34,15 +34,15 @@ const modules: Readonly<Record<string, object>> = {
   "lightcone/checkers/judge": judge,
   "lightcone/checkers/transactions": transactions,
   "lightcone/diagrams": diagrams,
-  "lightcone/lessons": lessons,
-  "lightcone/notebook": notebook,
-  "lightcone/notebook/inputs": inputs,
+  "lightcone/mdx": mdx,
+  "lightcone/cells": cells,
+  "lightcone/cells/inputs": inputs,
   "lightcone/protocols/abd": abd,
   "lightcone/protocols/flood-set": floodSet,
   "lightcone/protocols/hash-ring": hashRing,
   "lightcone/protocols/ping": ping,
   "lightcone/protocols/raft": raft,
-  "lightcone/runtime": runtime,
+  "lightcone/cells/runtime": runtime,
   "lightcone/simulation": simulation,
   "lightcone/simulation/draft": draft,
 };
