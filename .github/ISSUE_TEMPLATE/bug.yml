@@ -19,4 +19,4 @@ body:
     id: where
     attributes:
       label: Browser, or Node version and system
-      placeholder: Firefox 140 on Windows 11, or Node 24.1 on macOS 15
+      placeholder: Firefox 140 on Windows 11, or Node 26.1 on macOS 15

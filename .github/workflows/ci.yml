@@ -15,24 +15,18 @@ concurrency:
 
 jobs:
   test:
-    name: Node ${{ matrix.node }} on ${{ matrix.system }}
+    name: ${{ matrix.system }}
     runs-on: ${{ matrix.system }}
     timeout-minutes: 180 # only ends a hang; two slow cores need about an hour
     strategy:
       fail-fast: false
       matrix:
-        system: [ubuntu-24.04]
-        node: ["20.19", "22.13", "24", "26"]
-        include:
-          - system: macos-15
-            node: "24"
-          - system: windows-2025
-            node: "24"
+        system: [ubuntu-24.04, macos-15, windows-2025]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: "26"
           cache: npm
       - run: npm run check # the runners have Chrome
       # The proof runs the commands of the manual in a POSIX shell. Its part `tour` needs none.

@@ -38,7 +38,7 @@ jobs:
           fetch-depth: 0 # tests read the lessons of released commits
       - uses: actions/setup-node@v5
         with:
-          node-version: "24"
+          node-version: "26"
           cache: npm
       # The runner has Chrome and Firefox. Newer systems have another name for the package with WebKit's driver.
       - name: Install WebKit
@@ -71,5 +71,5 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: "24"
+          node-version: "26"
       - run: npm audit --package-lock-only --audit-level=high

@@ -10,7 +10,7 @@ import { measureCommand } from "./measure-command.mjs";
 import { measureDev } from "./measure-dev.mjs";
 
 const allParts = ["check", "word", "build", "dev", "grade", "drills"];
-const usage = `node --import tsx/esm apps/cli/bench/lightcone.bench.mjs PATH_OF_LIGHTCONE [OPTIONS]
+const usage = `node apps/cli/bench/lightcone.bench.mjs PATH_OF_LIGHTCONE [OPTIONS]
 
   --parts ${allParts.join()}   all parts except the last two first measure \`record\`
   --lessons 30,300                            the sizes of the courses; each lesson has ten cells

@@ -42,7 +42,7 @@ export async function bundle(dist, hash, options) {
     format: "esm",
     platform: "node",
     mainFields: ["module", "main"], // ES modules, of which only the used parts are kept
-    target: "node20.19",
+    target: "node26",
     tsconfigRaw: {},
     metafile: true,
     legalComments: "none", // `notices.txt` has all licenses
@@ -54,7 +54,7 @@ export async function bundle(dist, hash, options) {
   return { ...metafile, inputs: { ...metafile.inputs, ...syntax.inputs } };
 }
 
-/** Writes one file without imports, which the language server of MDX can `require` in every version of Node. @param {string} dist */
+/** Writes one file without imports, which the language server of MDX can `require`. @param {string} dist */
 async function addMdxSyntax(dist) {
   const { metafile } = await build({
     entryPoints: ["packages/mdx/src/editor/mdx-syntax.ts"],

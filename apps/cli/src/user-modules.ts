@@ -23,7 +23,7 @@ export const moduleOptions: BuildOptions = {
   bundle: true,
   format: "esm",
   platform: "node",
-  target: "node20.19",
+  target: "node26",
   tsconfigRaw: {},
   plugins: [ownModules],
   banner: { js: banner },

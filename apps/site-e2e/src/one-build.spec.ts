@@ -87,7 +87,7 @@ test("a build without an origin and without compression has no local address and
   folder,
 }) => {
   const out = join(folder, "out");
-  const args = [join(root, "apps/site/scripts/build.mjs"), out, "--no-compress"];
+  const args = [join(root, "apps/site/tasks/build.ts"), out, "--no-compress"];
   const { stdout } = await promisify(execFile)(process.execPath, args, { env: environment(folder) });
   expect(stdout).toMatch(/no sitemap.*--origin/);
   const written = await readdir(out, { recursive: true });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { edgesOf, pathTo, segmentsOf } from "./course-map.ts";
 
@@ -27,8 +27,8 @@ const courses = fc
     })),
   );
 
-test("the lines lead to everything that a lesson needs, and lines in the same lane never overlap", () => {
-  fc.assert(
+test("the lines lead to everything that a lesson needs, and lines in the same lane never overlap", async () => {
+  await fc.assert(
     fc.property(courses, (stops) => {
       const edges = edgesOf(stops);
       const below = (to: number): number[] =>
@@ -44,8 +44,8 @@ test("the lines lead to everything that a lesson needs, and lines in the same la
   );
 });
 
-test("the pieces of a line connect a lesson with those that build on it", () => {
-  fc.assert(
+test("the pieces of a line connect a lesson with those that build on it", async () => {
+  await fc.assert(
     fc.property(courses, (stops) => {
       const rows = segmentsOf(stops);
       for (const { from, to, lane } of edgesOf(stops)) {

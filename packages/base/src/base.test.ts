@@ -4,7 +4,6 @@ import {
   didYouMean,
   editDistance,
   escapeHtml,
-  groupBy,
   isObject,
   isRecord,
   listed,
@@ -56,11 +55,4 @@ test("the first of the closest candidates is suggested, and a distant one is not
   expect(nearest("sead", ["speed", "seed", "send"])).toBe("seed");
   expect(didYouMean("sead", ["seed"])).toBe('did you mean "seed"?');
   expect(didYouMean("budget", ["seed"])).toBeNull();
-});
-
-test("groups and their items keep their order", () => {
-  expect([...groupBy([3, 2, 5, 4], (n) => n % 2)]).toEqual([
-    [1, [3, 5]],
-    [0, [2, 4]],
-  ]);
 });

@@ -5,7 +5,6 @@ export { decodedPaths } from "./decoded-paths.ts";
 export { escapeHtml } from "./escape-html.ts";
 export { escapeId } from "./escape-id.ts";
 export { fixedShuffle } from "./fixed-shuffle.ts";
-export { groupBy } from "./group-by.ts";
 export { groupDigits } from "./group-digits.ts";
 export {
   isBalanced,

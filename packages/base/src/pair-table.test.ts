@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { absent, PairTable } from "./pair-table.ts";
 
-it("a pair table is a map from pairs", () => {
+it("a pair table is a map from pairs", async () => {
   const entry = fc.tuple(fc.nat({ max: 40 }), fc.nat({ max: 40 }), fc.nat());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { maxLength: 600 }), (entries) => {
       const ours = new PairTable();
       const theirs = new Map<string, number>();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../test/arbitrary.ts";
 import { execution } from "../test/story.ts";
@@ -60,8 +60,8 @@ describe("comparison", () => {
     expect(differing.map((other) => comparison(base, other, "A").same)).toEqual([0, 2, 2, 1]);
   });
 
-  it("finds no difference between an execution and itself", () => {
-    fc.assert(
+  it("finds no difference between an execution and itself", async () => {
+    await fc.assert(
       fc.property(executions(), (run) => {
         for (const node of run.nodes) {
           expect(comparison(run, structuredClone(run), node, { times: true }).parting).toBeNull();
@@ -70,8 +70,8 @@ describe("comparison", () => {
     );
   });
 
-  it("does not depend on the order of its arguments", () => {
-    fc.assert(
+  it("does not depend on the order of its arguments", async () => {
+    await fc.assert(
       fc.property(
         executions({ nodes: 2, events: 12 }),
         executions({ nodes: 2, events: 12 }),

@@ -1,11 +1,11 @@
 import { lightCone } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { executionsAndEvents } from "../test/arbitrary.ts";
 import { coneOf } from "./cone.ts";
 
-it("the cone has the same members as the kernel's light cone", () => {
-  fc.assert(
+it("the cone has the same members as the kernel's light cone", async () => {
+  await fc.assert(
     fc.property(executionsAndEvents, ({ execution, event }) => {
       const { past, future } = lightCone(execution, event);
       const cone = coneOf(execution, event);

@@ -1,5 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { toyRun } from "./toy-run.ts";
 
 /** Valid executions of a protocol that behaves randomly. Fewer choices give shorter runs, so failures shrink well. */

@@ -1,5 +1,5 @@
 import { type Execution, readExecution } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "./arbitrary.ts";
 import { crowded, election, everyFate, heartbeats, partitioned } from "./examples.ts";
@@ -43,8 +43,8 @@ function contradictions({ events, envelopes, timers, endedAt }: Execution): stri
 }
 
 describe("the executions that these tests draw", () => {
-  it("are valid: random ones", () => {
-    fc.assert(
+  it("are valid: random ones", async () => {
+    await fc.assert(
       fc.property(executions(), (execution) => {
         expect(readExecution(execution)).toBe(execution);
         expect(contradictions(execution)).toEqual([]);
@@ -60,8 +60,8 @@ describe("the executions that these tests draw", () => {
     },
   );
 
-  it("contain every fate of a message, every kind of event and every end of a timer", () => {
-    const samples = fc.sample(executions(), { numRuns: 200, seed: 1 });
+  it("contain every fate of a message, every kind of event and every end of a timer", async () => {
+    const samples = await fc.sample(executions(), { numRuns: 200, seed: 1 });
     expect(new Set(samples.flatMap(({ envelopes }) => envelopes.map(({ fate }) => fate))).size).toBe(4);
     expect(new Set(samples.flatMap(({ events }) => events.map(({ kind }) => kind))).size).toBe(4);
     expect(samples.some(({ timers }) => timers.some(({ firedBy }) => firedBy === null))).toBe(true);

@@ -17,7 +17,7 @@ import { findMove } from "../src/find-move.ts";
 import { createGame } from "../src/game.ts";
 import { play } from "./play.ts";
 import { checkTaps, tapsAt } from "./taps.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const { send, broadcast } = effects();
 
@@ -93,10 +93,10 @@ const scenes = fc.record({
   choices: fc.array(fc.nat(), { maxLength: 3 }),
 });
 
-test("after any moves, the messages offer the opponent's moves, whichever step the reader has chosen", () => {
+test("after any moves, the messages offer the opponent's moves, whichever step the reader has chosen", async () => {
   const numRuns = deep(10, 300);
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(scenes, ({ seed, nodes, loss, rules, narrate, choices }) => {
       const model = systemModel({
         timing: asynchronous(),

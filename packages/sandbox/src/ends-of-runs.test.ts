@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { request, stage } from "../test/fake-host.ts";
 import { createHost } from "./host.ts";
@@ -266,7 +266,7 @@ test("RUN-4 whatever page, frame and worker do, each run ends once and in time, 
     ({ clock }) => clock.pass(3),
   ];
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(acts.length - 1), { maxLength: 40 }), async (script) => {
+    fc.property(fc.array(fc.nat(acts.length - 1), { maxLength: 40 }), async (script) => {
       const scene = stage();
       let begun = 0;
       let ended = 0;

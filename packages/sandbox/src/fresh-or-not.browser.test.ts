@@ -2,7 +2,7 @@
 /** The result of a chain does not depend on earlier runs in the same sandbox, in a real browser. */
 import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
 import type { Page } from "@playwright/test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { setStage, type Stage } from "../test/stage.ts";
 
@@ -59,7 +59,7 @@ const numRuns = 20;
 
 test("RUN-3 results are the same as in a new sandbox", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 6 }), async (actions) => {
+    fc.property(fc.array(action, { minLength: 1, maxLength: 6 }), async (actions) => {
       const pairs = await page.evaluate(async (actions) => {
         const url = "/sandbox/index.html";
         const used = createSandbox({ url });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { limits, sizeOf } from "./limits.ts";
 
@@ -16,8 +16,8 @@ describe("MSG-1 the size of plain data", () => {
     ["an object and its keys", { id: "a" }, 8 + 2 + 9],
   ])("%s", (_, value, size) => expect(sizeOf(value)).toBe(size));
 
-  test("any JSON value has a size, and a copy has the same size", () => {
-    fc.assert(
+  test("any JSON value has a size, and a copy has the same size", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 8 }), (value) => {
         expect(sizeOf(value)).toBeLessThan(Infinity);
         expect(sizeOf(structuredClone(value))).toBe(sizeOf(value));

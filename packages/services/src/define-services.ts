@@ -241,9 +241,11 @@ function stepOf(node: Node, context: Context, work: () => void): AnyStep {
   const { process } = node;
   try {
     const caused = process.step(context, work);
-    // In Node 20, a spread with further fields takes ten times as long.
-    const own = { waitsFor: process.calls.receivers, resumedAt: process.resumedAt };
-    const state = Object.assign({}, process.reports.facts, own);
+    const state = {
+      ...process.reports.facts,
+      waitsFor: process.calls.receivers,
+      resumedAt: process.resumedAt,
+    };
     // A weak map with all states of a run would slow the garbage collector down.
     if (node.latest !== null) nodes.delete(node.latest);
     node.latest = state;

@@ -36,7 +36,10 @@ const notImported = {
       "test/fixtures/*.ts",
     ],
   },
-  components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
+  components: {
+    ignoreDependencies: ["tsx"],
+    entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"],
+  },
   config: {
     entry: [
       "bin/{browser,typecheck}.mjs",
@@ -45,7 +48,7 @@ const notImported = {
       "src/covered-reporter.ts",
       "src/*/print-*.ts",
     ],
-    ignoreDependencies: ["@oxc-node/core", "oxfmt", "oxlint"],
+    ignoreDependencies: ["oxfmt", "oxlint"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/services"] },
   release: {
@@ -54,7 +57,7 @@ const notImported = {
   },
   sandbox: { entry: ["src/frame.ts", "test/*-worker.ts"] },
   site: {
-    entry: ["sandbox/worker.ts", "scripts/*.mjs", "tasks/release-ids.ts"],
+    entry: ["sandbox/worker.ts", "tasks/{cell-modules,check-pages,compile,release-ids,render}.ts"],
     ignoreDependencies: ["@fontsource/.+"],
   },
   "site-builder": {
@@ -78,7 +81,7 @@ export default {
     "{content,apps/site-e2e/course}/**/{drills,exercises,labs,repairs}/**",
   ],
   // All projects get their tools through this package.
-  ignoreDependencies: ["fast-check", "nx", "tsx", "typescript-native", "vitest"],
+  ignoreDependencies: ["fast-check", "nx", "typescript-native", "vitest"],
   ignoreBinaries: ["gcc", "nx", "oxfmt", "pandoc", "spin"],
   workspaces: {
     ".": { entry: ["vitest.config.*"], ignoreDependencies: ["@lightcone/config"] },

@@ -50,8 +50,8 @@ const shared = defineConfig({
     isolate: false, // test files share loaded modules, which saves half of the time; no test may change global state
     expect: { poll: { timeout: 60_000 } }, // also only for hangs: a browser is slow on a busy machine
     hookTimeout: 120_000,
-    // Tests run much code briefly, so V8 should optimize only the hottest functions. Later versions have dropped the flag.
-    execArgv: process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : [],
+    // Tests run much code briefly, so V8 should optimize only the hottest functions.
+    execArgv: ["--invocation-count-for-turbofan=30000"],
     allowOnly: false,
     setupFiles: [here("./src/properties.setup.ts"), here("./src/files.setup.ts")],
   },
@@ -65,7 +65,6 @@ const computing =
   isDeep || target
     ? mergeConfig(shared, {
         test: {
-          execArgv: ["--import", "@oxc-node/core/register"],
           server: { deps: { external: [/(?<!\.test|\.setup|-reporter)\.ts$/] } },
         },
       })

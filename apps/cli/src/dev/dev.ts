@@ -86,7 +86,7 @@ function startServer(site: Site, port: number, context: CourseContext) {
     shownAs,
     live: true,
     token: site.loadToken(projectOf(course)),
-    engineFlags: optimizeLater === undefined ? [] : [optimizeLater],
+    engineFlags: optimizeLater,
     publishing: {
       modulesOf: modulesForSite(quiet),
       recordingsOf: (_, lessons, name) => recordingsForSite(quiet, lessons, name),

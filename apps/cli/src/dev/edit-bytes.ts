@@ -1,5 +1,5 @@
 /** Changes some lines of a file, and keeps all its other bytes: the encoding, the byte order mark and the ending of each line. */
-import { findFencedBlocks, groupBy } from "@lightcone/base";
+import { findFencedBlocks } from "@lightcone/base";
 import { decodeExport } from "@lightcone/mdx/encodings";
 import { encodeText } from "@lightcone/mdx/load";
 
@@ -56,7 +56,7 @@ function replaced(old: readonly Line[], texts: readonly string[], usual: string)
   while (head < shared && old[head]!.text === texts[head]) head++;
   let tail = 0;
   while (head + tail < shared && old.at(-1 - tail)!.text === texts.at(-1 - tail)) tail++;
-  const between = groupBy(old.slice(head, old.length - tail).reverse(), ({ text }) => text);
+  const between = Map.groupBy(old.slice(head, old.length - tail).reverse(), ({ text }) => text);
   return texts.map((text, place) => {
     const fromEnd = texts.length - place;
     const kept = place < head ? old[place] : fromEnd <= tail ? old.at(-fromEnd) : between.get(text)?.pop();

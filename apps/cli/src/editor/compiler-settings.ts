@@ -24,7 +24,7 @@ const options = {
   module: "esnext",
   moduleDetection: "force",
   moduleResolution: "bundler",
-  lib: ["es2023"],
+  lib: ["es2025"],
   types: [],
   strict: true,
   noEmit: true,

@@ -1,4 +1,4 @@
-import { groupBy, plural } from "@lightcone/base";
+import { plural } from "@lightcone/base";
 
 /** Something that the author should know about a file of the notes. */
 export type Notice = {
@@ -21,13 +21,13 @@ export function formatNotices(notices: readonly Notice[], nameOf: (file: string)
   const sorted = notices.toSorted(
     (a, b) => a.file.localeCompare(b.file, "en") || (a.line ?? 0) - (b.line ?? 0),
   );
-  const inFiles = [...groupBy(sorted, ({ file, message }) => `${file}\n${message}`).values()].map(
+  const inFiles = [...Map.groupBy(sorted, ({ file, message }) => `${file}\n${message}`).values()].map(
     (group) => ({
       ...group[0]!,
       lines: [...new Set(group.flatMap(({ line }) => line ?? []))],
     }),
   );
-  const byMessage = groupBy(inFiles, ({ message }) => message);
+  const byMessage = Map.groupBy(inFiles, ({ message }) => message);
   const markOf = ({ isFailure }: Notice) => (isFailure ? "✗" : "!");
   const single = inFiles
     .filter(({ message }) => byMessage.get(message)!.length <= mostRepetitions)

@@ -1,6 +1,6 @@
 /** The end of the report, which accounts for every file. */
 import { posix } from "node:path";
-import { counted, groupBy, mapMarkdown } from "@lightcone/base";
+import { counted, mapMarkdown } from "@lightcone/base";
 import type { Notice } from "./report.ts";
 
 export type Outcome = {
@@ -55,7 +55,7 @@ const mostKinds = 5;
 
 /** The most common endings, such as `12 .py, 3 .png`. */
 function kindsOf(files: readonly string[]): string {
-  const kinds = [...groupBy(files, (file) => posix.extname(file).toLowerCase() || "without an ending")]
+  const kinds = [...Map.groupBy(files, (file) => posix.extname(file).toLowerCase() || "without an ending")]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([ending, group]) => `${group.length} ${ending}`);
   return [...kinds.slice(0, mostKinds), ...(kinds.length > mostKinds ? ["…"] : [])].join(", ");

@@ -1,7 +1,7 @@
 import { covered } from "@lightcone/config/covered";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { builtFile } from "@lightcone/authoring/built";
 import { compileModule } from "@lightcone/authoring/course";
@@ -18,19 +18,13 @@ test("a sweep has the same summary on one core and on several, for any number of
   const range = { from: 7, count: 100 };
   const expected = rallies(range);
   await fc.assert(
-    fc.asyncProperty(
-      fc.constantFrom(1, 3),
-      fc.integer({ min: 1, max: 120 }),
-      async (workers, seedsAtATime) => {
-        const done: number[] = [];
-        const onProgress = (runs: number) => void done.push(runs);
-        expect(await sweepOverCores(exported, range, { workers, seedsAtATime, onProgress })).toEqual(
-          expected,
-        );
-        expect(done).toHaveLength(Math.ceil(100 / seedsAtATime));
-        expect(done.at(-1)).toBe(100);
-      },
-    ),
+    fc.property(fc.constantFrom(1, 3), fc.integer({ min: 1, max: 120 }), async (workers, seedsAtATime) => {
+      const done: number[] = [];
+      const onProgress = (runs: number) => void done.push(runs);
+      expect(await sweepOverCores(exported, range, { workers, seedsAtATime, onProgress })).toEqual(expected);
+      expect(done).toHaveLength(Math.ceil(100 / seedsAtATime));
+      expect(done.at(-1)).toBe(100);
+    }),
     { numRuns: 2, examples: [[3, 13]] },
   );
   covered({ seeds: 300 });

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { summaryToJson } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { rallies } from "../../test/fixtures/experiments.ts";
 import { type Identity, partFromJson, partToJson } from "./part-file.ts";
@@ -35,9 +35,9 @@ async function merged(files: readonly (string | Buffer)[], out = "out.json") {
   return { status, printed, summary };
 }
 
-test("the parts of any sweep follow each other without a gap", () => {
+test("the parts of any sweep follow each other without a gap", async () => {
   const counts = fc.oneof(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1e8, max: 2 ** 52 }));
-  fc.assert(
+  await fc.assert(
     fc.property(counts, fc.integer({ min: 1, max: 200 }), (count, total) => {
       let next = 7;
       for (let number = 1; number <= total; number++) {
@@ -60,7 +60,7 @@ test("parts in any order, with any repetitions, merge into the bytes of a single
     });
   });
   await fc.assert(
-    fc.asyncProperty(orders, fc.integer({ min: 1, max: 30 }), async (numbers, count) => {
+    fc.property(orders, fc.integer({ min: 1, max: 30 }), async (numbers, count) => {
       const { summary } = await merged(numbers.map((n) => partText(n, Math.max(...numbers), { count })));
       expect(summary).toBe(summaryToJson(rallies({ from: 1, count })));
     }),

@@ -41,7 +41,7 @@ function codeOf(path: string, alias: Record<string, string>): string {
       bundle: true,
       format: "esm",
       platform: "node",
-      target: "node20.19",
+      target: "node26",
       tsconfigRaw: {},
       define: { "import.meta.url": JSON.stringify(pathToFileURL(path).href) },
       write: false,

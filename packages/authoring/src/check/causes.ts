@@ -1,5 +1,4 @@
 /** One mistake in a scene spoils all later stages of its check, so only the earliest stage with a problem is reported. */
-import { groupBy } from "@lightcone/base";
 import { isError, type LessonIR } from "@lightcone/mdx";
 import type { CellResult } from "@lightcone/cells/runtime";
 import { asError, type Problem, type Stage, stages } from "../course/problem.ts";
@@ -24,7 +23,7 @@ export function withoutConsequences(
   results: readonly CellResult[],
   problems: readonly Problem[],
 ): Problem[] {
-  const groups = groupBy(problems, ({ scene, isUnrecorded }) => (isUnrecorded ? undefined : scene));
+  const groups = Map.groupBy(problems, ({ scene, isUnrecorded }) => (isUnrecorded ? undefined : scene));
   return [...groups].flatMap(([scene, group]) => {
     if (scene === undefined) return group;
     const [first, ...others] = causesAmong(group, lesson);

@@ -1,4 +1,4 @@
-import { counted, groupBy } from "@lightcone/base";
+import { counted } from "@lightcone/base";
 import { type CourseLesson, textsOf } from "@lightcone/mdx";
 import { readablePart, readingProblems } from "@lightcone/mdx/load";
 import type { CommandContext, LessonCommand } from "../command/arguments.ts";
@@ -27,7 +27,7 @@ export async function checkOrRecord(
   const report = openReport(print);
   const table = await reader.course();
   const shared = readingProblems(table, ...(isCheck && only !== "claims" ? [await reader.references()] : []));
-  for (const [file, problems] of groupBy(shared, (problem) => problem.file))
+  for (const [file, problems] of Map.groupBy(shared, (problem) => problem.file))
     report.verdict(file, problems, { isPartial: true });
   const course = isCheck || table.ok ? readablePart(table) : undefined;
   if (course === undefined) return report.summary();

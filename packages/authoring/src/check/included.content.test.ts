@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { labNames, successorsIn, type Course, type LessonReading } from "@lightcone/mdx";
 import { loadWhole, openCourse, type ParseMemory } from "@lightcone/mdx/load";
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { course as builtIn } from "../course/folders.ts";
 import { formatProblem } from "../course/problem.ts";
@@ -63,7 +63,7 @@ test.each(labNames(ours))("the lab %s works alone", { tags: "deep" }, (name) =>
 
 test("any selection works in any order", { tags: "deep" }, () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.shuffledSubarray(slugs, { maxLength: 16 }),
       fc.subarray(labNames(ours)),
       expectSelfContained,

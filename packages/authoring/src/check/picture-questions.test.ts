@@ -23,7 +23,7 @@ import {
   type RunRequest,
   type WarmRealm,
 } from "@lightcone/cells/runtime";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 
@@ -35,10 +35,10 @@ await library.load(["lightcone/simulation", "lightcone/protocols/ping"]);
 let warmRealm: WarmRealm | undefined;
 
 /** Prepares the realm once for all runs of `work`, because that takes longer than a run. */
-function inOneRealm(work: () => void): void {
+async function inOneRealm(work: () => unknown): Promise<void> {
   warmRealm = openWarmRealm(library, globalThis, { keepsValues: false });
   try {
-    work();
+    await work();
   } finally {
     warmRealm.prepared.remove();
     warmRealm = undefined;
@@ -145,7 +145,7 @@ describe("faults that become code", () => {
     return cells.with(-1, source!);
   }
 
-  test("give the fingerprint of the changed run, for all faults, protocols, models and shapes of cells", () => {
+  test("give the fingerprint of the changed run, for all faults, protocols, models and shapes of cells", async () => {
     const used = new Set<string>();
     const steps = fc.array(fc.tuple(fc.constantFrom(...actions), fc.nat(30)), { minLength: 1, maxLength: 4 });
     const cases = fc.tuple(
@@ -182,7 +182,7 @@ describe("faults that become code", () => {
       expect(readExecution(data)!.fingerprint).toBe(fork.execution.fingerprint);
     });
     const numRuns = deep(8, 1_000);
-    inOneRealm(() => fc.assert(property, { numRuns, seed: 1, examples }));
+    await inOneRealm(() => fc.assert(property, { numRuns, seed: 1, examples }));
     expect([...used].sort()).toEqual(actions.toSorted());
   });
 

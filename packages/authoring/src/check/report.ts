@@ -1,5 +1,5 @@
 /** Prints the verdicts of `check` and `record`. */
-import { counted, groupBy, plural } from "@lightcone/base";
+import { counted, plural } from "@lightcone/base";
 import { isError } from "@lightcone/mdx";
 import { formatProblem, placeAndMessage, type Problem } from "../course/problem.ts";
 import type { RunSummary } from "./summary.ts";
@@ -63,7 +63,7 @@ function tally(problems: readonly Problem[]): string {
 
 /** A warning that a file repeats is printed once, so that it does not bury the others. */
 function formatProblems(problems: readonly Problem[]): string {
-  const groups = groupBy(problems, (problem) =>
+  const groups = Map.groupBy(problems, (problem) =>
     isError(problem) ? problem : `${problem.file}\n${problem.message}`,
   );
   return [...groups.values()]

@@ -68,7 +68,7 @@ try {
     // A script in the answer's realm would also run its promises. The time limit holds even if the command has been killed.
     const result = new Script("judge()").runInThisContext({ timeout: task.mostMs, displayErrors: false });
     if (typeof result !== "string" || result.length > 5_000_000) break;
-    writeSync(1, `${result.replace(/[\u2028\u2029]/g, " ")}\n`); // newer versions of Node end a line at these, too
+    writeSync(1, `${result.replace(/[\u2028\u2029]/g, " ")}\n`); // Node ends a line at these, too
     if (process.memoryUsage.rss() > mostBytes) break;
   }
 } finally {

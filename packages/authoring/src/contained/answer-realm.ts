@@ -9,7 +9,6 @@ import {
   type Library,
 } from "@lightcone/cells/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
-import "./newer-methods.ts";
 import { webGlobals } from "./web-globals.ts";
 import type { TestRequest } from "./run-bundled.ts";
 

@@ -64,7 +64,7 @@ test("an answer may give its own objects the names of built-in properties", { ta
   ]);
 });
 
-test("an answer has a browser's methods of collections in every version of Node", async () => {
+test("an answer has a browser's methods of collections", async () => {
   const values = [
     "[...new Set([1]).union(new Set([2]))]",
     "new Set([0, 1]).values().map((n) => n + 1).toArray()",

@@ -15,16 +15,17 @@ export type Task = {
   readonly mostMs: number;
 };
 
-/** The second barrier, behind the realm: no files, programs or threads, and no new code in Node's own realm. */
+/** The second barrier, behind the realm: no files, network, programs or threads, and no new code in Node's own realm. */
 const barrier = [
-  process.allowedNodeEnvironmentFlags.has("--permission") ? "--permission" : "--experimental-permission",
+  "--permission",
   "--disallow-code-generation-from-strings",
   "--experimental-vm-modules", // without it, the process cannot choose how `import()` fails
   "--no-warnings",
 ];
 
 /** V8 optimizes each realm again. Doing that later halves the time of a test with a thousand runs. */
-const speed = optimizeLater ? [optimizeLater, "--min-semi-space-size=16", "--single-threaded-gc"] : [];
+const speed =
+  optimizeLater.length > 0 ? [...optimizeLater, "--min-semi-space-size=16", "--single-threaded-gc"] : [];
 
 /**
  * An answer that makes progress is stopped after this multiple of the time that it may stall. The opponent's search ends by

@@ -1,19 +1,19 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatJson } from "./format-json.ts";
 
 describe("recorded JSON", () => {
-  test("has the same value as with JSON.stringify", () => {
-    fc.assert(
+  test("has the same value as with JSON.stringify", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.nat(3), (value, split) => {
         expect(JSON.parse(formatJson(value, split))).toEqual(JSON.parse(JSON.stringify(value)));
       }),
     );
   });
 
-  test("has no line that is too long if a list or record can be split", () => {
+  test("has no line that is too long if a list or record can be split", async () => {
     const words = fc.array(fc.string({ maxLength: 40 }), { minLength: 2, maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.string({ maxLength: 8 }), words), (value) => {
         for (const line of formatJson(value, 0).split("\n")) expect(line.length).toBeLessThanOrEqual(160);
       }),

@@ -1,4 +1,3 @@
-import { groupBy } from "@lightcone/base";
 import { isError, type LessonProblem } from "@lightcone/mdx";
 
 /**
@@ -44,7 +43,7 @@ export const placeAndMessage = (problem: Problem): string => `${formatPlace(prob
 
 /** Keeps the first problem of each cause. It lists the places of the others. A warning never stands for an error. */
 export function foldByCause(problems: readonly Problem[]): Problem[] {
-  const groups = groupBy(problems, (problem) => problem.cause ?? placeAndMessage(problem));
+  const groups = Map.groupBy(problems, (problem) => problem.cause ?? placeAndMessage(problem));
   return [...groups.values()].map((group) => {
     const first = group.find(isError) ?? group[0]!;
     const [, ...others] = new Set([first, ...group].map(formatPlace));

@@ -1,4 +1,4 @@
-import { groupBy, listed } from "@lightcone/base";
+import { listed } from "@lightcone/base";
 import { examSeedFile, type CourseReader } from "@lightcone/mdx/load";
 import type { CommandContext, ExamCommand } from "../command/arguments.ts";
 import { openCourseAt } from "../course/load.ts";
@@ -35,7 +35,7 @@ async function write(command: ExamCommand, reader: CourseReader, context: Comman
   const { questions, out } = command;
   const folder = await openExamFolder(command, reader, context);
   const entries = await Promise.all(questions.map(({ name }) => findEntry(name, reader, context.cwd)));
-  for (const [name, [, again]] of groupBy(entries, (entry) => entry.name))
+  for (const [name, [, again]] of Map.groupBy(entries, (entry) => entry.name))
     if (again && again.kind !== "drill")
       throw new Refusal(`"${name}" is chosen twice. Only a drill can appear again, with another variant.`);
 
@@ -65,7 +65,7 @@ async function write(command: ExamCommand, reader: CourseReader, context: Comman
 }
 
 function warnings(entries: readonly Entry[], repeated: readonly Entry[]): string[] {
-  const lists = new Map(groupBy(entries, ({ exposure }) => exposure));
+  const lists = new Map(Map.groupBy(entries, ({ exposure }) => exposure));
   lists.set("These drills have too few variants, so some repeat another one or the lesson's", [...repeated]);
   lists.set(
     "These quizzes have no `context`, so check that they make sense without their lessons",

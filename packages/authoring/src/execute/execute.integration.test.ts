@@ -1,6 +1,6 @@
 import { covered } from "@lightcone/config/covered";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
 import { passTimeWhenHanging } from "../../test/pass-time.ts";
@@ -70,7 +70,7 @@ describe("cells whose work is divided among threads", () => {
         eventsPerPart: fc.integer({ min: 1, max: 80 }),
       });
       await fc.assert(
-        fc.asyncProperty(division, async (division) => {
+        fc.property(division, async (division) => {
           expect(await execute(cells, { ...toy, division })).toEqual(expected);
         }),
         {

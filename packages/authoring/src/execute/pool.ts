@@ -36,7 +36,9 @@ export function startPool(size: number): Pool {
 function acquire(threads: Tinypool, chain: Omit<Help, "port">, listener: Listener): PoolWorker {
   const { port1: here, port2: port } = new MessageChannel();
   const leave = new AbortController();
-  const ended = threads.run({ ...chain, port }, { name: "help", transferList: [port], signal: leave.signal });
+  // Tinypool takes a list, but derives its type from the wrong overload of Node's `postMessage`.
+  const transferList = [port] as never;
+  const ended = threads.run({ ...chain, port }, { name: "help", transferList, signal: leave.signal });
   let answer: ((part: Part | Int32Array) => void) | null = null;
   here.on("message", (message: FromHelper) => {
     if (message.type === "loop") return listener.onLongLoop(message.loop);

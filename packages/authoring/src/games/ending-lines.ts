@@ -1,4 +1,4 @@
-import { counted, groupBy } from "@lightcone/base";
+import { counted } from "@lightcone/base";
 import { playText } from "../cells/finding.ts";
 import type { Game, Trial } from "./game.ts";
 
@@ -7,7 +7,7 @@ export function endingLines(cell: string, { goals }: Game, trials: readonly Tria
   const surveys = trials.flatMap(({ surveyed, run, changed }) =>
     surveyed ? { ...surveyed, run, changed } : [],
   );
-  return [...groupBy(surveys, ({ run }) => run)].flatMap(([run, own]) => {
+  return [...Map.groupBy(surveys, ({ run }) => run)].flatMap(([run, own]) => {
     const all = own.flatMap(({ endings, changed }) =>
       endings.map(({ caption, state, script }) => ({
         caption,
@@ -22,9 +22,9 @@ export function endingLines(cell: string, { goals }: Game, trials: readonly Tria
     const settings = own.length > 1 ? ` with ${own.length} settings of the inputs` : "";
     const extent = own.every(({ isFinished }) => isFinished) ? "finished" : "did not finish";
     const lines = [`Endings of ${name} (${counted(plays, "play")}${settings}; the search ${extent})`];
-    for (const [caption, endings] of groupBy(all, (ending) => ending.caption)) {
+    for (const [caption, endings] of Map.groupBy(all, (ending) => ending.caption)) {
       lines.push(`  ${caption}`);
-      for (const [state, [shortest]] of groupBy(endings, (ending) => ending.state))
+      for (const [state, [shortest]] of Map.groupBy(endings, (ending) => ending.state))
         lines.push(`    ${shortest!.play}`, `      ${state}`);
     }
     return lines;

@@ -1,5 +1,5 @@
 /** Plays one game over the values of its inputs, and judges what the plays have shown. */
-import { counted, groupBy } from "@lightcone/base";
+import { counted } from "@lightcone/base";
 import type { AttackQuestion } from "@lightcone/opponent/client";
 import type { Attack, Review, ReviewQuestion } from "@lightcone/opponent";
 import { type Setting, listSettings } from "@lightcone/cells/input-values";
@@ -208,7 +208,7 @@ function failureFindings(trials: readonly Trial[]): Finding[] {
     })),
   );
   all.sort((a, b) => a.steps - b.steps);
-  return [...groupBy(all, ({ option }) => option).values()]
+  return [...Map.groupBy(all, ({ option }) => option).values()]
     .map(([shortest]) => shortest!)
     .filter(({ steps }) => steps > 0)
     .map(({ option, message, play }) => ({

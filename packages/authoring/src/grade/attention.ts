@@ -1,5 +1,4 @@
 /** Everything that the instructor should look at before the marks go out. */
-import { groupBy } from "@lightcone/base";
 import type { Assignment } from "@lightcone/mdx";
 import { signsOfCopying } from "./copying.ts";
 import type { Corrections } from "./corrections/read.ts";
@@ -138,7 +137,7 @@ function statusOf({ row, group, student = group }: Mark) {
 
 function unknownStatuses(marks: readonly Mark[]): string[] {
   const unknown = marks.filter((mark) => statusOf(mark) === undefined || statusOf(mark)?.state === "unknown");
-  return [...groupBy(unknown, (mark) => statusOf(mark)?.text)].map(([text, group]) => {
+  return [...Map.groupBy(unknown, (mark) => statusOf(mark)?.text)].map(([text, group]) => {
     const names = group.length > 5 ? `${group.length} students` : group.map(fullName).join("; ");
     return text === undefined
       ? `${names}: it is unclear which column has the status, so late work is not found either. Export the worksheet in English.`
@@ -189,7 +188,7 @@ function mixed(students: readonly Student[]): string[] {
   const labeled = students.filter(({ owner }) => owner.label !== null);
   const hasOneName = new Set(labeled.map(({ owner }) => owner.name)).size === 1;
   return labeled.flatMap(({ owner, attempts, best }) => {
-    const files = [...groupBy(attempts, ({ file }) => file).keys()];
+    const files = [...Map.groupBy(attempts, ({ file }) => file).keys()];
     const typed = attempts.flatMap(({ receipt }) => receipt.student || []);
     const mayBeRule =
       owner.label!.platform === "Canvas" && hasOneName && typed.length === 0 && attempts.length > best.size;

@@ -1,6 +1,5 @@
 /** Signs that a student has copied. None is a proof: a short answer has few natural forms. */
 import { createHash } from "node:crypto";
-import { groupBy } from "@lightcone/base";
 import { normalizeSource } from "@lightcone/cells";
 import { normalizeName } from "@lightcone/cells/exercises";
 import type { Identities } from "./identities.ts";
@@ -34,7 +33,7 @@ export function signsOfCopying({ students }: GradedClass, identities: Identities
 }
 
 const studentsIn = (attempts: readonly Attempt[]) =>
-  [...groupBy(attempts, ({ owner }) => owner.key).values()].map(([first]) => fullName(first!.owner));
+  [...Map.groupBy(attempts, ({ owner }) => owner.key).values()].map(([first]) => fullName(first!.owner));
 
 const areSeveralTeams = (attempts: readonly Attempt[], { teamOf }: Identities) =>
   new Set(attempts.map(({ owner }) => teamOf(owner))).size > 1;
@@ -44,14 +43,14 @@ function mayBeOneAuthor(name: string, attempts: readonly Attempt[], identities: 
   if (!areSeveralTeams(attempts, identities)) return false;
   const fits = attempts.map((attempt) => identities.fitOf(name, attempt));
   if (fits.includes("foreign") || fits.includes("similar")) return true;
-  const copies = groupBy(attempts, ({ receipt }) => JSON.stringify(answersIn(receipt)));
+  const copies = Map.groupBy(attempts, ({ receipt }) => JSON.stringify(answersIn(receipt)));
   return fits.includes("claimed") && [...copies.values()].some((group) => areSeveralTeams(group, identities));
 }
 
 function equalAnswers(attempts: readonly Attempt[], identities: Identities): string[] {
-  return [...groupBy(attempts, ({ subject }) => subject)].flatMap(([subject, answers]) => {
+  return [...Map.groupBy(attempts, ({ subject }) => subject)].flatMap(([subject, answers]) => {
     if ("drill" in subject) return [];
-    const groups = groupBy(answers, ({ given }) => codeKey(given.answer));
+    const groups = Map.groupBy(answers, ({ given }) => codeKey(given.answer));
     groups.delete(codeKey(ownAnswer(subject, "start").given.answer));
     groups.delete(codeKey(""));
     return [...groups.values()].flatMap((group) => {
@@ -70,7 +69,7 @@ function borrowedVariants(attempts: readonly Attempt[], identities: Identities):
   const uses = attempts.flatMap((attempt) =>
     (attempt.tries ?? []).map(({ student }) => ({ student, attempt })),
   );
-  return [...groupBy(uses, ({ student }) => normalizeName(student))].flatMap(([name, group]) => {
+  return [...Map.groupBy(uses, ({ student }) => normalizeName(student))].flatMap(([name, group]) => {
     const sent = [...new Set(group.map(({ attempt }) => attempt))];
     const senders = studentsIn(sent).join("; ");
     if (mayBeOneAuthor(name, sent, identities)) return `variants for the same name from ${senders}`;
@@ -88,7 +87,7 @@ export const borrowedNote = (attempts: readonly Attempt[], { fitOf }: Identities
 
 function equalReceipts(attempts: readonly Attempt[], identities: Identities): string[] {
   const signed = attempts.filter(({ receipt }) => receipt.student && receipt.date);
-  return [...groupBy(signed, ({ receipt }) => JSON.stringify([receipt.student, receipt.date])).values()]
+  return [...Map.groupBy(signed, ({ receipt }) => JSON.stringify([receipt.student, receipt.date])).values()]
     .filter((group) => mayBeOneAuthor(group[0]!.receipt.student!, group, identities))
     .map(studentsIn)
     .map((names) => `a receipt with the same name and date from ${names.join("; ")}`);
@@ -96,7 +95,7 @@ function equalReceipts(attempts: readonly Attempt[], identities: Identities): st
 
 function foreignReceipts(attempts: readonly Attempt[], course: string): string[] {
   const foreign = attempts.filter(({ receipt }) => (receipt.course ?? course) !== course);
-  return [...groupBy(foreign, ({ receipt }) => receipt.course)].map(
+  return [...Map.groupBy(foreign, ({ receipt }) => receipt.course)].map(
     ([title, group]) => `a receipt of the course "${title}", from ${studentsIn(group).join("; ")}`,
   );
 }

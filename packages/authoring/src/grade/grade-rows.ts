@@ -1,5 +1,4 @@
 /** The instructor's tables: one with a row for each answer and each other file, and one with a row for each student. */
-import { groupBy } from "@lightcone/base";
 import { borrowedNote, codeKey, isSolution } from "./copying.ts";
 import type { Identities } from "./identities.ts";
 import { isUntouched, pointsOf } from "./judge-answers.ts";
@@ -141,7 +140,7 @@ function byRow(a: Row, b: Row): number {
 /** The students who share their name and id with another, and the files that distinguish them. */
 export const namesakes = (students: readonly Student[]): Map<Student, string> =>
   new Map(
-    [...groupBy(students, ({ owner }) => fullName(owner)).values()]
+    [...Map.groupBy(students, ({ owner }) => fullName(owner)).values()]
       .filter((group) => group.length > 1)
       .flat()
       .map((each) => [each, filesOf(each).join(", ")]),

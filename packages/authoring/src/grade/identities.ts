@@ -1,5 +1,4 @@
 /** Finds the students who worked together, and checks whether a typed name belongs to the sender of a file. */
-import { groupBy } from "@lightcone/base";
 import { normalizeName } from "@lightcone/cells/exercises";
 import { isSameName, isSimilarName, wordsOf } from "./drills/names.ts";
 import type { Attempt, Student } from "./judge-class.ts";
@@ -24,7 +23,7 @@ export function identitiesOf(marks: readonly Mark[]): Identities {
     (owners) => new Set(owners.map(teamOf)).size > 1,
   );
   for (const owners of declared) for (const { key } of owners) teams.set(key, teamOf(owners[0]!));
-  const partners = groupBy(marks, ({ student, shares = student }) => shares && teamOf(shares.owner));
+  const partners = Map.groupBy(marks, ({ student, shares = student }) => shares && teamOf(shares.owner));
 
   function fitOf(name: string, attempt: Attempt) {
     const { owner, receipt } = attempt;
@@ -61,7 +60,7 @@ function declaredTeams(students: readonly Student[]): Owner[][] {
     const name = namesOf(attempt).findLast((each) => isSimilarName(typed, each));
     return name === undefined ? [] : [{ typed, name, owner: attempt.owner }];
   });
-  return [...groupBy(signed, ({ typed }) => typed).values()]
+  return [...Map.groupBy(signed, ({ typed }) => typed).values()]
     .filter((group) => group.some(({ name }) => !isSimilarName(name, group[0]!.name)))
     .map((group) => group.map(({ owner }) => owner));
 }

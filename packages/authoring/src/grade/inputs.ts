@@ -1,7 +1,6 @@
 /** Reads and checks the input of `grade`. Each function throws a `Refusal`, before any answer runs. */
 import { readFile, realpath, stat } from "node:fs/promises";
 import { dirname, extname, resolve, sep } from "node:path";
-import { groupBy } from "@lightcone/base";
 import type { Assignment, Course } from "@lightcone/mdx";
 import type { GradeCommand } from "../command/arguments.ts";
 import { correctionsPath } from "./corrections/read.ts";
@@ -125,7 +124,7 @@ export function chooseAssignment(
 ): Assignment | null {
   if (command.assignment !== undefined) return findAssignment(course, command.assignment);
   const { assignments = [] } = course;
-  const byStudent = groupBy(files, ({ owner }) => (typeof owner === "string" ? owner : owner.key));
+  const byStudent = Map.groupBy(files, ({ owner }) => (typeof owner === "string" ? owner : owner.key));
   const votes = [...byStudent.values()]
     .map((own) =>
       own

@@ -1,5 +1,4 @@
 /** Judges the files of a class, and sorts the results by student. */
-import { groupBy } from "@lightcone/base";
 import type { Assignment } from "@lightcone/mdx";
 import type { CourseReader } from "@lightcone/mdx/load";
 import {
@@ -141,7 +140,7 @@ export async function judgeClass(handedIn: readonly HandedIn[], options: Options
   }
   const { subjects, notices } = await addPrivateSeeds([...known.values()], run, secret);
   for (const subject of subjects) known.set(nameOf(subject), subject);
-  const prepared = [...groupBy(answers, ({ owner }) => owner.key).values()].flatMap((own) => {
+  const prepared = [...Map.groupBy(answers, ({ owner }) => owner.key).values()].flatMap((own) => {
     const all = own.map(({ given }) => given);
     return own.map(({ subject, given, ...source }) => ({
       ...source,
@@ -209,27 +208,29 @@ const totalOf = (attempts: readonly Attempt[]) =>
 
 function studentsOf(attempts: readonly Attempt[], unjudged: readonly Unjudged[]): Student[] {
   const owned = unjudged.filter(({ owner, result }) => owner !== null && result === "not judged");
-  const students = [...groupBy([...attempts, ...owned], ({ owner }) => owner!.key).values()].map((all) => {
-    const bySubject = [
-      ...groupBy(
-        all.filter((each) => "subject" in each),
-        ({ subject }) => subject,
-      ).values(),
-    ];
-    const best = bySubject.map((group) => group.sort(countingFirst)[0]!);
-    const bestInTime = bySubject.flatMap((group) => group.find((each) => !isLate(each)) ?? []);
-    const platform = all[0]!.owner!.label?.platform;
-    const mayHaveEarlier = (platform === "Canvas" || platform === "Moodle") && bestInTime.length === 0;
-    return {
-      owner: (best[0] ?? all[0]!).owner!,
-      attempts: bySubject.flat(),
-      best: new Map(best.map((each) => [each.subject, each])),
-      unjudged: all.filter((each) => "reason" in each),
-      points: best.length === 0 ? null : totalOf(best),
-      pointsInTime: best.length === 0 || mayHaveEarlier ? null : totalOf(bestInTime),
-      isLate: best.some(isLate),
-    };
-  });
+  const students = [...Map.groupBy([...attempts, ...owned], ({ owner }) => owner!.key).values()].map(
+    (all) => {
+      const bySubject = [
+        ...Map.groupBy(
+          all.filter((each) => "subject" in each),
+          ({ subject }) => subject,
+        ).values(),
+      ];
+      const best = bySubject.map((group) => group.sort(countingFirst)[0]!);
+      const bestInTime = bySubject.flatMap((group) => group.find((each) => !isLate(each)) ?? []);
+      const platform = all[0]!.owner!.label?.platform;
+      const mayHaveEarlier = (platform === "Canvas" || platform === "Moodle") && bestInTime.length === 0;
+      return {
+        owner: (best[0] ?? all[0]!).owner!,
+        attempts: bySubject.flat(),
+        best: new Map(best.map((each) => [each.subject, each])),
+        unjudged: all.filter((each) => "reason" in each),
+        points: best.length === 0 ? null : totalOf(best),
+        pointsInTime: best.length === 0 || mayHaveEarlier ? null : totalOf(bestInTime),
+        isLate: best.some(isLate),
+      };
+    },
+  );
   return students.sort((a, b) => compare(a.owner.name, b.owner.name) || compare(a.owner.key, b.owner.key));
 }
 

@@ -1,6 +1,5 @@
 /** Finds in a course the exercises, labs and drills to grade, and prepares them. */
 import { join } from "node:path";
-import { groupBy } from "@lightcone/base";
 import { didYouMean, findLesson, type Assignment, type Course } from "@lightcone/mdx";
 import { loadTasks, type CourseReader } from "@lightcone/mdx/load";
 import { parseLabSlug, type ReceiptAnswer } from "@lightcone/cells/exercises";
@@ -75,7 +74,9 @@ export function findAssignment({ assignments = [] }: Course, id: string): Assign
 /** The subjects of an assignment. A lab ends with its last assigned stage. */
 export async function assignedSubjects(reader: CourseReader, assignment: Assignment): Promise<Subject[]> {
   const course = loaded(await reader.course());
-  const groups = groupBy(loaded(await loadTasks(reader, assignment)), ({ answer }) => JSON.stringify(answer));
+  const groups = Map.groupBy(loaded(await loadTasks(reader, assignment)), ({ answer }) =>
+    JSON.stringify(answer),
+  );
   const subjects = [...groups.values()].map((group): Subject => {
     const tasks = group.map(({ name, title, points, ...task }) => ({
       name,

@@ -1,5 +1,4 @@
 /** Why nobody but the instructor can give a student's mark. */
-import { groupBy } from "@lightcone/base";
 import { scoreDrill } from "@lightcone/cells/exercises";
 import { isUndecided, type UndecidedCause } from "./drills/judge-drill.ts";
 import { pointsOf, type Judged, type Subject } from "./judge-answers.ts";
@@ -36,7 +35,7 @@ function describeDrill({ subject, given, tries = [] }: Judged): string | [] {
   if (!("drill" in subject)) return [];
   const { terms } = subject;
   const claimed = tries.map((each) => ({ isRight: each.wasAccepted ?? each.isRight }));
-  const reasons = [...groupBy(tries.filter(isUndecided), ({ doubt }) => doubt as UndecidedCause)].map(
+  const reasons = [...Map.groupBy(tries.filter(isUndecided), ({ doubt }) => doubt as UndecidedCause)].map(
     ([cause, group]) => `In ${counted(group.length, "variant")}, ${causes[cause]}.`,
   );
   const points = `${counted(scoreDrill(terms, tries), "point")} confirmed, ${scoreDrill(terms, claimed)} claimed`;

@@ -50,7 +50,7 @@ export function labTypeProblems(lab: Lab, { course, cache }: GradingContext): re
   return problems;
 }
 
-/** This error only says that a method is newer than ES2023. */
+/** This error only says that a method is newer than ES2025. */
 const newerMethod = 2550;
 
 /** The type errors of an answer that the editor would underline. `cell` is the id of the file. */

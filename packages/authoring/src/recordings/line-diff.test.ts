@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { diffLines, showDiff, type Change } from "./line-diff.ts";
 
@@ -7,8 +7,8 @@ const textOf = (changes: readonly Change[], without: Change["sign"]) =>
 const lines = fc.array(fc.constantFrom("a", "b", "c"), { maxLength: 12 });
 
 describe("a difference", () => {
-  test("contains both texts with their lines in order", () => {
-    fc.assert(
+  test("contains both texts with their lines in order", async () => {
+    await fc.assert(
       fc.property(lines, lines, (before, after) => {
         const changes = diffLines(before, after);
         expect(textOf(changes, "+")).toEqual(before);
@@ -17,8 +17,8 @@ describe("a difference", () => {
     );
   });
 
-  test("has only removed lines if lines were removed", () => {
-    fc.assert(
+  test("has only removed lines if lines were removed", async () => {
+    await fc.assert(
       fc.property(lines, fc.array(fc.boolean(), { minLength: 12, maxLength: 12 }), (before, keep) => {
         const after = before.filter((_, at) => keep[at]);
         const changes = diffLines(before, after);

@@ -45,7 +45,7 @@ const optionsOf = ({
   module: ModuleKind.ESNext,
   moduleDetection: ModuleDetectionKind.Force,
   moduleResolution: ModuleResolutionKind.Bundler,
-  lib: ["lib.es2023.d.ts"],
+  lib: ["lib.es2025.d.ts"],
   types: [],
   strict: true,
   noEmit: true,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readAnswerFile } from "./exercises/answer-file.ts";
 import { hashText } from "./exercises/hash.ts";
@@ -28,8 +28,8 @@ const others = [
   "function unfinished( {",
 ];
 
-test("renames the specifiers of imports, and nothing else", () => {
-  fc.assert(
+test("renames the specifiers of imports, and nothing else", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.constantFrom(...imports, ...others)),
       fc.constantFrom("\n", "\r\n"),

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createNotebook } from "./notebook.ts";
 
@@ -26,8 +26,8 @@ const others = (message: string, own: string): string[] =>
   [...message.matchAll(/"(cell-\d)"/g)].map(([, id]) => id!).filter((id) => id !== own);
 
 describe("problems between cells", () => {
-  test("[NB-5] [NB-6] [NB-7] each has a line, names the other cell and says what to do", () => {
-    fc.assert(
+  test("[NB-5] [NB-6] [NB-7] each has a line, names the other cell and says what to do", async () => {
+    await fc.assert(
       fc.property(lesson, (cells) => {
         for (const { kind, cell, line, message, hint } of createNotebook(cells).problems) {
           if (kind === "syntax") continue;
@@ -40,8 +40,8 @@ describe("problems between cells", () => {
     );
   });
 
-  test("disappear without the cells that they name", () => {
-    fc.assert(
+  test("disappear without the cells that they name", async () => {
+    await fc.assert(
       fc.property(lesson, (cells) => {
         for (const { kind, cell, message } of createNotebook(cells).problems) {
           if (kind === "syntax") continue;
@@ -55,8 +55,8 @@ describe("problems between cells", () => {
     );
   });
 
-  test("disappear without their own cell, and a cell that cannot be parsed affects no other cell", () => {
-    fc.assert(
+  test("disappear without their own cell, and a cell that cannot be parsed affects no other cell", async () => {
+    await fc.assert(
       fc.property(lesson, (cells) => {
         for (const { kind, cell } of createNotebook(cells).problems) {
           const healed = cells.map((each) => (each.id === cell ? { ...each, source: "" } : each));
@@ -70,8 +70,8 @@ describe("problems between cells", () => {
     );
   });
 
-  test("are absent from a chain only if every cell comes after those that it needs", () => {
-    fc.assert(
+  test("are absent from a chain only if every cell comes after those that it needs", async () => {
+    await fc.assert(
       fc.property(lesson, (cells) => {
         const book = createNotebook(cells);
         const bad = new Set(book.problems.map(({ cell }) => cell));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createInputCell, toInputId, parseInputId, type Input } from "./inputs.ts";
 import { createNotebook } from "./notebook.ts";
@@ -23,10 +23,10 @@ test("[IN-1] an input is a cell that defines its name with its type and value", 
   expect(createInputCell(quorum, "all").source).toBe('const quorum: "majority" | "all" = "all";');
 });
 
-test("[IN-1] every value gives a valid cell, and the name can be read from its id", () => {
+test("[IN-1] every value gives a valid cell, and the name can be read from its id", async () => {
   const value = fc.oneof(fc.double({ noNaN: true, noDefaultInfinity: true }), fc.boolean(), fc.string());
   const options = fc.array(fc.string(), { minLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(value, options, (value, others) => {
       const input =
         typeof value === "string" ? { name: "x", value, options: [value, ...others] } : { name: "x", value };
@@ -61,9 +61,9 @@ describe("cells that use an input", () => {
     expect(lesson.problems).toEqual([]);
   });
 
-  test("[IN-1] have the same chains as with an ordinary cell in its place", () => {
+  test("[IN-1] have the same chains as with an ordinary cell in its place", async () => {
     const uses = fc.array(fc.array(fc.nat(7), { maxLength: 3 }), { minLength: 1, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(uses, fc.nat(7), (uses, place) => {
         const cells = uses.map((used, at) => ({
           id: String(at),

@@ -44,11 +44,11 @@ function errorsOf(cells: readonly { id: string; source: string }[], id: string |
     strict: true,
     noEmit: true,
     types: [],
-    target: ts.ScriptTarget.ES2023,
+    target: ts.ScriptTarget.ES2025,
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     allowImportingTsExtensions: true,
-    lib: ["lib.es2023.d.ts"],
+    lib: ["lib.es2025.d.ts"],
     skipLibCheck: true,
   };
   const host = ts.createCompilerHost(options);

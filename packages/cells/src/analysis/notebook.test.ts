@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createNotebook } from "./notebook.ts";
 
@@ -38,9 +38,9 @@ describe("dependencies", () => {
     expect(lesson.getChain("unrelated")).toEqual(["unrelated"]);
   });
 
-  test("[NB-2] if names are defined before they are used, a chain is in document order", () => {
+  test("[NB-2] if names are defined before they are used, a chain is in document order", async () => {
     const sources = fc.array(fc.array(fc.nat(7), { maxLength: 3 }), { minLength: 1, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(sources, (uses) => {
         const cells = uses.map((earlier, place) => {
           const used = earlier.filter((other) => other < place).map((other) => `x${other}`);
@@ -55,9 +55,9 @@ describe("dependencies", () => {
     );
   });
 
-  test("[NB-2] in any notebook without a cycle, each cell of a chain comes after its own dependencies", () => {
+  test("[NB-2] in any notebook without a cycle, each cell of a chain comes after its own dependencies", async () => {
     const sources = fc.array(fc.array(fc.nat(7), { maxLength: 3 }), { minLength: 1, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(sources, (uses) => {
         const cells = uses.map((used, place) => ({
           id: String(place),
@@ -215,7 +215,7 @@ describe("names of the reader", () => {
     expect(book.getChain("more")).toEqual(["program", "more"]);
   });
 
-  test("[NB-9] whatever a reader writes, the cells of the lesson depend on the same cells as before", () => {
+  test("[NB-9] whatever a reader writes, the cells of the lesson depend on the same cells as before", async () => {
     const names = fc.constantFrom("Message", "send", "run", "more", "delta", "show", "mine");
     const code = fc.array(names, { minLength: 1, maxLength: 4 }).map((all) => [...new Set(all)]);
     const kept: Record<string, string> = {
@@ -223,7 +223,7 @@ describe("names of the reader", () => {
       program: lesson[1]!.source,
       more: lesson[2]!.source,
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom("try-it", "program", "more"), code, (id, added) => {
         const own = kept[id] ?? "";
         const fresh = added.filter((name) => !new RegExp(`(const|type) ${name}\\b`).test(own));

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseCell, type Cell } from "./parse-cell.ts";
 import type { CellProblem } from "./rules.ts";
@@ -225,8 +225,8 @@ describe("code that a cell cannot contain", () => {
       " ",
     ),
   );
-  test("[RULE-6] every source has a result, and problems have a position inside the source", () => {
-    fc.assert(
+  test("[RULE-6] every source has a result, and problems have a position inside the source", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import ts from "typescript";
 import { describe, expect, test } from "vitest";
 import { parseCell } from "./parse-cell.ts";
@@ -182,8 +182,8 @@ const program = fc.letrec<{ statement: string; block: string }>((tie) => ({
   ),
 })).block;
 
-test("[REF-2] TypeScript's checker agrees for random nested scopes", () => {
-  fc.assert(
+test("[REF-2] TypeScript's checker agrees for random nested scopes", async () => {
+  await fc.assert(
     fc.property(program, (source) => {
       fc.pre(parseCell(source).ok);
       const found = diagnostics(source);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { reportOf, runCells, toyLibrary } from "../../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
@@ -203,7 +203,7 @@ describe("failures", () => {
   });
 });
 
-test("the same chain gives the same result, even after another chain", { tags: "deep" }, () => {
+test("the same chain gives the same result, even after another chain", { tags: "deep" }, async () => {
   const statement = fc.constantFrom(
     "const a = Math.random();",
     "globalThis.count = (globalThis.count ?? 0) + 1; show(globalThis.count);",
@@ -216,7 +216,7 @@ test("the same chain gives the same result, even after another chain", { tags: "
   );
   const cell = fc.uniqueArray(statement, { maxLength: 4 }).map((all) => `{ ${all.join("\n")} }`);
   const chains = fc.array(cell, { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(chains, chains, fc.integer(), (chain, other, seed) => {
       const first = runCells(chain, { seed });
       runCells(other, { seed });

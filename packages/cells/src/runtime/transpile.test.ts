@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runCells } from "../../test/toy-library.ts";
 import { transpile } from "./transpile.ts";
@@ -82,8 +82,8 @@ describe("an error has its position in the source", () => {
     "((x: number) => { throw new Error(`${x}`); })(1)",
   );
 
-  test("after any other code", () => {
-    fc.assert(
+  test("after any other code", async () => {
+    await fc.assert(
       fc.property(filler("Before"), typed, filler("Between"), thrower, (before, types, between, thrown) => {
         const start = before + types + between;
         const source = start + thrown;

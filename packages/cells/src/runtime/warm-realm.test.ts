@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { toyLibrary } from "../../test/toy-library.ts";
 import { attemptChain } from "./division/attempt-chain.ts";
@@ -169,7 +169,7 @@ type Chain = {
   readonly budget: number;
 };
 
-test("the result is always the same as in a fresh realm", () => {
+test("the result is always the same as in a fresh realm", async () => {
   const cell = fc.record({ definition: fc.constantFrom(...definitions), id: fc.constantFrom("a", "b", "c") });
   const chain = fc.record({
     cells: fc.uniqueArray(cell, { selector: ({ id }) => id, maxLength: 3 }),
@@ -194,7 +194,7 @@ test("the result is always the same as in a fresh realm", () => {
     seed,
     budget,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(chain, { minLength: 1, maxLength: 3 }),
       fc.array(fc.integer({ min: 1, max: 5 }), { maxLength: 4 }),

@@ -1,5 +1,4 @@
 /** Tries many variants of a drill, and plays a reader who gives the same answer every time. */
-import { groupBy } from "@lightcone/base";
 import { type DrillCase, variantOf, verdictOn } from "./case.ts";
 import type { DrillAnswer, DrillField, DrillVariant } from "./data.ts";
 
@@ -120,7 +119,9 @@ function guessesFor(variants: readonly Variant[]): Guess[] {
       return kind === "choice" ? picked[0]! : picked;
     };
   const keys = variants.map(({ key }) => Object.values(key));
-  const frequent = [...groupBy(keys, (key) => key.join("; "))].sort(([, a], [, b]) => b.length - a.length);
+  const frequent = [...Map.groupBy(keys, (key) => key.join("; "))].sort(
+    ([, a], [, b]) => b.length - a.length,
+  );
   return [
     ...frequent
       .slice(0, 5)

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { leastFailing, minimize } from "./minimize.ts";
 
@@ -6,8 +6,8 @@ const items = Array.from({ length: 30 }, (_, i) => i);
 const subset = fc.subarray(items);
 
 describe("minimize", () => {
-  it("finds exactly the needed items if additional ones do no harm", () => {
-    fc.assert(
+  it("finds exactly the needed items if additional ones do no harm", async () => {
+    await fc.assert(
       fc.property(subset, subset, (all, needed) => {
         const given = items.filter((item) => all.includes(item) || needed.includes(item));
         expect(minimize(given, (left) => needed.every((item) => left.includes(item)))).toEqual(needed);
@@ -15,8 +15,8 @@ describe("minimize", () => {
     );
   });
 
-  it("finds a list that no longer fails without any single item, for any failure", () => {
-    fc.assert(
+  it("finds a list that no longer fails without any single item, for any failure", async () => {
+    await fc.assert(
       fc.property(subset, fc.func(fc.boolean()), (given, arbitrary) => {
         const fails = (left: readonly number[]) => left.length === given.length || arbitrary(left);
         const left = minimize(given, fails);
@@ -28,8 +28,8 @@ describe("minimize", () => {
     );
   });
 
-  it("tests only shorter lists, in the order of the given one", () => {
-    fc.assert(
+  it("tests only shorter lists, in the order of the given one", async () => {
+    await fc.assert(
       fc.property(subset, fc.func(fc.boolean()), (given, arbitrary) => {
         let shortest = given.length;
         minimize(given, (left) => {
@@ -61,8 +61,8 @@ describe("leastFailing", () => {
     .tuple(fc.integer({ min: -5, max: 40 }), fc.nat(2_000))
     .map(([least, more]) => [least, least + more]);
 
-  it("finds the threshold with at most two tests per bit", () => {
-    fc.assert(
+  it("finds the threshold with at most two tests per bit", async () => {
+    await fc.assert(
       fc.property(range, fc.nat(2_100), ([least, most], above) => {
         const threshold = Math.min(least! + above, most!);
         let asked = 0;
@@ -76,8 +76,8 @@ describe("leastFailing", () => {
     );
   });
 
-  it("finds a failing number whose predecessor passes, for any failure", () => {
-    fc.assert(
+  it("finds a failing number whose predecessor passes, for any failure", async () => {
+    await fc.assert(
       fc.property(range, fc.func(fc.boolean()), ([least, most], arbitrary) => {
         const fails = (value: number) => value === most || arbitrary(value);
         const found = leastFailing(least!, most!, fails);

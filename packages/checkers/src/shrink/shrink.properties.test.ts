@@ -1,6 +1,6 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { type Run, selfCheck } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { counterRun, isNoCounter, isNoRegister, leaderRun, registerRun } from "./fixtures/failing-runs.ts";
 import { shrink, type ShrinkOptions } from "./shrink.ts";
@@ -37,9 +37,11 @@ const numRuns = deep(3, 60);
 const shrunk = new Map<string, Small>();
 
 /** Checks an assertion on random failing runs. */
-function ofFailingRuns(assertion: (failing: Case, smallest: () => Small, other: number) => void): void {
+async function ofFailingRuns(
+  assertion: (failing: Case, smallest: () => Small, other: number) => void,
+): Promise<void> {
   const names = Object.keys(cases) as (keyof typeof cases)[];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...names),
       fc.nat({ max: 9_999 }),
@@ -62,8 +64,8 @@ function ofFailingRuns(assertion: (failing: Case, smallest: () => Small, other: 
 }
 
 describe("a shrunk run", () => {
-  it("Z2 fails in the same way, and is the replay of its options", () => {
-    ofFailingRuns((each, smallest) => {
+  it("Z2 fails in the same way, and is the replay of its options", async () => {
+    await ofFailingRuns((each, smallest) => {
       const { run } = smallest();
       expect(fails({ run, predicate: each.predicate })).toBe(true);
       expect(run.violations[0]?.property).toBe(each.predicate ? undefined : each.run.violations[0]!.property);
@@ -71,9 +73,9 @@ describe("a shrunk run", () => {
     });
   });
 
-  it("Z3 is never larger in any respect, except for faults that replace chance", () => {
+  it("Z3 is never larger in any respect, except for faults that replace chance", async () => {
     const left = { faults: 0, operations: 0, nodes: 0, runs: 0 };
-    ofFailingRuns((each, smallest) => {
+    await ofFailingRuns((each, smallest) => {
       const { before, after, complete } = smallest();
       for (const part of ["chance", "nodes", "clients", "operations", "events", "untilMs"] as const)
         expect(after[part], part).toBeLessThanOrEqual(before[part]);
@@ -91,8 +93,8 @@ describe("a shrunk run", () => {
     expect(left.operations / left.runs).toBeLessThan(3);
   });
 
-  it("Z7 cannot be shrunk further", () => {
-    ofFailingRuns((each, smallest) => {
+  it("Z7 cannot be shrunk further", async () => {
+    await ofFailingRuns((each, smallest) => {
       const first = smallest();
       const second = shrink(first.run, each.predicate);
       expect([second.kept, second.after, second.run.fingerprint]).toEqual([
@@ -103,8 +105,8 @@ describe("a shrunk run", () => {
     });
   });
 
-  it("Z8 is the same every time", { tags: "deep" }, () => {
-    ofFailingRuns((each, smallest) => {
+  it("Z8 is the same every time", { tags: "deep" }, async () => {
+    await ofFailingRuns((each, smallest) => {
       const first = smallest();
       const second = small(each);
       expect(second.run.fingerprint).toBe(first.run.fingerprint);
@@ -112,8 +114,8 @@ describe("a shrunk run", () => {
     });
   });
 
-  it("Z9 is the smallest run so far if the search is limited", () => {
-    ofFailingRuns((each, _, other) => {
+  it("Z9 is the smallest run so far if the search is limited", async () => {
+    await ofFailingRuns((each, _, other) => {
       const limit = other + 1;
       const progress: number[] = [];
       const limited = small(each, { limit, onProgress: ({ tried }) => void progress.push(tried) });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { givenIn, isRight, optionFor, orderShown } from "./answers.ts";
 import type { QuestionData } from "./lesson.ts";
@@ -53,8 +53,8 @@ describe("an answer is correct", () => {
   });
 });
 
-test("options to order are shuffled: the same at each visit, never correct, and complete", () => {
-  fc.assert(
+test("options to order are shuffled: the same at each visit, never correct, and complete", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: 9 }), fc.string(), (count, id) => {
       const asked = { ...question("order", ...Array.from({ length: count }, (_, n) => option(`${n}`))), id };
       const places = orderShown(asked);

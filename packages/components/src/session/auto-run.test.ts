@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createAutoRun } from "./auto-run.ts";
 
@@ -109,7 +109,7 @@ test("in the end, all cells always show the last value", async () => {
     fc.constantFrom("end", "late", "rest").map((kind) => [kind, 0] as const),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
       const played = play(["a", "b", "c"]);
       for (const [kind, to] of steps) await (kind === "change" ? played.change(to) : played[kind]());
       await played.change(77);

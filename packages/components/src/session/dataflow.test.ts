@@ -4,7 +4,7 @@
  * match a newly opened page.
  */
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
@@ -146,7 +146,7 @@ async function recordings() {
 test("whatever the reader did, every cell that is up to date matches a new page, and so does every output without a note", async () => {
   const recorded = await recordings();
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { maxLength: 25, size: "max" }), async (actions) => {
+    fc.property(fc.array(action, { maxLength: 25, size: "max" }), async (actions) => {
       let page = open();
       await page.calm();
       for (const each of actions) page = ((await each(page)) as Page | undefined) ?? page;
@@ -193,7 +193,7 @@ test("in any order, every run and every question gets its own result, and all ou
   );
   let questions = 0;
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 20, size: "max" }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 20, size: "max" }), async (steps) => {
       const asked = [];
       const page = openLesson(lesson, undefined, { sandbox: async () => answering(page.sandbox) });
       await page.calm();

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openSavedWork, settled } from "../../test/open-saved-work.ts";
@@ -103,7 +103,7 @@ const numRuns = deep(150, 4_000);
 
 test("no text is ever lost, and in the end all tabs agree", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.tuple(doing, fc.constantFrom(0, 0, 0, 1, 1, 2)), { maxLength: 40, size: "max" }),
       async (actions) => {
         const { browser, pages, doings, lost, fate, calm } = world(3);

@@ -10,7 +10,7 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { spaceTime } from "../../test/space-time.ts";
 import { renderSvg } from "../svg/render-svg.ts";
@@ -109,9 +109,9 @@ describe("an edit", () => {
     expect(told(onNode.isolate(execution, at, 8))[1]).toBe("a partition: B | A, C for 8 ms");
   });
 
-  it("changes nothing up to its event", () => {
+  it("changes nothing up to its event", async () => {
     const edits = [onNode.crash, (of: typeof execution, event: number) => onNode.pause(of, event, 5)];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(execution.events.length - 1), fc.constantFrom(...edits), (event, edit) => {
         const { common, execution: changed } = answered(edit(execution, event));
         expect(common).toBeGreaterThan(event);
@@ -171,7 +171,7 @@ describe("a fork", () => {
     expect(picture(execution, new Map())).not.toMatch(/lc-is-gone|lc-is-added|lc-halo/);
   });
 
-  it("becomes a refusal with an error message if the answer is invalid", () => {
+  it("becomes a refusal with an error message if the answer is invalid", async () => {
     expect(
       readForkAnswer({ type: "refused", data: { message: "No.", assumption: "nodes stay up" } }),
     ).toEqual({
@@ -180,7 +180,7 @@ describe("a fork", () => {
       assumption: "nodes stay up",
     });
     expect(readForkAnswer({ type: "refused", data: { message: "No." } })).toMatchObject({ assumption: null });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom("fork", "refused", "x"), fc.jsonValue(), (type, data) => {
         expect(readForkAnswer({ type, data }).kind).toBe("refused");
       }),

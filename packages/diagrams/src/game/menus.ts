@@ -1,5 +1,5 @@
 /** The menus of nodes, links and messages. They have the faults that both the model and the goal allow. */
-import { groupBy, inOneLanguage } from "@lightcone/base";
+import { inOneLanguage } from "@lightcone/base";
 import type { GoalFaults, Value } from "@lightcone/simulation";
 import { guest } from "../cluster/actions.ts";
 import { notate } from "./notation.ts";
@@ -135,7 +135,7 @@ function undrawnItems(
       injector.canStrike(envelope) ? messageItems(staging, injector, envelope) : [],
     );
   // The page chooses an item by its name, so equal messages get numbers.
-  return [...groupBy([...ofLinks, ...ofMessages], ({ name }) => name).values()].flatMap((equal) =>
+  return [...Map.groupBy([...ofLinks, ...ofMessages], ({ name }) => name).values()].flatMap((equal) =>
     equal.map(({ name, attempt }, index) =>
       item(
         () => numbered(translatedName(staging, name) ?? name, index + 1, staging.t),

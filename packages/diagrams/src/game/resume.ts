@@ -1,5 +1,4 @@
 /** Makes a position of faults that come without their turns: saved ones, and those added under Inspect. */
-import { groupBy } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import type { ForkEdit } from "../fork/edits.ts";
 import { notation } from "./notation.ts";
@@ -19,7 +18,7 @@ export function resumed(original: Staging, { edits, without }: Faults, played: P
   const until = end === undefined ? execution.endedAt : end.timeMs * 1_000;
   const faults = edits.filter(({ edit }) => edit.kind !== "until");
   // The edits of one move have the same time.
-  const moves = groupBy(faults, (one) => ("nth" in one.edit ? one : instantOf(execution, one).micros));
+  const moves = Map.groupBy(faults, (one) => ("nth" in one.edit ? one : instantOf(execution, one).micros));
   const turns = [...moves.values()].map((own): Turn => ({
     name: own.map(({ words }) => words).join("; "),
     now: instantOf(execution, own[0]!),

@@ -7,7 +7,7 @@ import {
   register,
 } from "@lightcone/histories";
 import type { Value } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { textWidth } from "../space-time/type-size.ts";
@@ -167,8 +167,8 @@ describe("what is drawn", () => {
     { maxLength: 12 },
   );
 
-  it("keeps marks inside their bars, bars of one row apart, and effects in order", () => {
-    fc.assert(
+  it("keeps marks inside their bars, bars of one row apart, and effects in order", async () => {
+    await fc.assert(
       fc.property(intervals, (chosen) => {
         const history = historyOf(
           chosen.map(({ client, value, isWrite, from, length }) => {

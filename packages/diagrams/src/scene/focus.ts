@@ -1,5 +1,4 @@
 /** Chooses the events, nodes and messages that the scene of a failure shows. */
-import { groupBy } from "@lightcone/base";
 import { causesOf } from "@lightcone/checkers/causes";
 import type { Verdict } from "@lightcone/histories";
 import type { Execution } from "@lightcone/simulation";
@@ -160,7 +159,7 @@ function missingMessages({ execution, servers }: Staging, failing: number): numb
   if (kind === "timer") {
     // If the node's own question is still on its way, nothing from that peer can be the answer.
     const questions = underWay.filter((index) => envelopes[index]!.sentBy === setBy);
-    const byPeer = groupBy([...questions, ...incoming], (index) => {
+    const byPeer = Map.groupBy([...questions, ...incoming], (index) => {
       const { from, to } = envelopes[index]!;
       return from === node ? to : from;
     });

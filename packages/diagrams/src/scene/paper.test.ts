@@ -1,5 +1,5 @@
 import { executionOf, scripted, simulate } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { eager, model } from "../../test/scenes.ts";
@@ -43,8 +43,8 @@ test("a scene without messages shows its state", () => {
   expect(printed(writes(0, 3))).toMatch(/lc-sc-wide/);
 });
 
-test("every run can be printed", () => {
-  fc.assert(
+test("every run can be printed", async () => {
+  await fc.assert(
     fc.property(executions(), (execution) => {
       fc.pre(execution.events.length > 0);
       expect(printed(execution)).not.toMatch(/NaN|Infinity/);

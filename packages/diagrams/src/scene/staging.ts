@@ -1,5 +1,5 @@
 /** What stays the same throughout a scene: who takes part, the main view, and the fields that are drawn. */
-import { groupBy, once } from "@lightcone/base";
+import { once } from "@lightcone/base";
 import type { Execution, MainView, StateView, ViewPart } from "@lightcone/simulation";
 import { linksOf } from "@lightcone/simulation/parts";
 import { type Layout, layOut } from "../space-time/layout.ts";
@@ -180,7 +180,7 @@ function sharedClients({ execution, servers, clients }: Staging, stagings: reado
       sends: envelopes.some(({ from }) => from === node),
     })),
   );
-  return [...groupBy(all, ({ name }) => name)].map(([name, parts]) => {
+  return [...Map.groupBy(all, ({ name }) => name)].map(([name, parts]) => {
     const { server } = parts.find(({ sends }) => sends) ?? parts[0]!;
     const own = clients.find((client) => client.name === name);
     const near = servers.find((node) => execution.nodes[node] === server) ?? own?.near ?? servers[0]!;

@@ -1,6 +1,6 @@
 import { type Summary, summaryToJson } from "@lightcone/simulation";
 import { addRun, emptyCoverage, emptySummary, type RunReport } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readSweep, statisticName, summaryOf, sweepReport } from "./sweep.ts";
 
@@ -82,8 +82,8 @@ describe("the report of a sweep", () => {
 describe("the bars of a measure", () => {
   const samples = fc.array(fc.integer({ min: -1_000, max: 5_000_000 }), { minLength: 1, maxLength: 200 });
 
-  it("contain every sample exactly once and are adjacent", () => {
-    fc.assert(
+  it("contain every sample exactly once and are adjacent", async () => {
+    await fc.assert(
       fc.property(samples, (latency) => {
         const [measure] = sweepReport(readSweep(shown(summaryFrom(run(1, latency))))!).measures;
         const { bars } = measure!;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { election } from "../../test/examples.ts";
@@ -7,8 +7,8 @@ import { layOut } from "./layout.ts";
 import { wholeOf } from "./window.ts";
 
 describe("density", () => {
-  it("counts every event of every node once", () => {
-    fc.assert(
+  it("counts every event of every node once", async () => {
+    await fc.assert(
       fc.property(executions(), fc.integer({ min: 1, max: 50 }), (execution, bins) => {
         const layout = layOut(execution, { orientation: "horizontal", width: 500 });
         const counts = histogram(layout, wholeOf(layout), bins);

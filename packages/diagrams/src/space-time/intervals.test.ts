@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { inOrder, intervals } from "./intervals.ts";
 
@@ -12,8 +12,8 @@ const indexOf = (list: readonly (readonly [number, number])[]) =>
   );
 
 describe("intervals", () => {
-  it("finds exactly the intervals that overlap a stretch, in the order of their numbers", () => {
-    fc.assert(
+  it("finds exactly the intervals that overlap a stretch, in the order of their numbers", async () => {
+    await fc.assert(
       fc.property(some, moment, moment, (list, from, to) => {
         const wanted = list.flatMap(([start, end], number) =>
           start <= end && start <= to && end >= from && from <= to ? [number] : [],

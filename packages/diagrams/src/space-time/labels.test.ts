@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { crowded, election, everyFate } from "../../test/examples.ts";
@@ -33,8 +33,8 @@ const drawings = fc
 const texts = ({ labels }: Drawing) => labels.map(({ text }) => text);
 
 describe("labels", () => {
-  it("never overlap, cover an event or leave the drawing", () => {
-    fc.assert(
+  it("never overlap, cover an event or leave the drawing", async () => {
+    await fc.assert(
       fc.property(drawings, ({ labels, events, stabilization, width, height }) => {
         const outlines = [...labels.map(outline), ...caption(stabilization)];
         outlines.forEach((shape, i) => {

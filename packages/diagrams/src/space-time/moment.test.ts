@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { everyFate } from "../../test/examples.ts";
@@ -17,8 +17,8 @@ describe("a moment of a drawing", () => {
     expect(eventBy(layout, 0)).toBeNull();
   });
 
-  it("has steps that visit every event in time order, and back", () => {
-    fc.assert(
+  it("has steps that visit every event in time order, and back", async () => {
+    await fc.assert(
       fc.property(executions(), (execution) => {
         const own = layOut(execution, wide);
         const forth: number[] = [];
@@ -43,8 +43,8 @@ describe("a moment of a drawing", () => {
     expect(stepFrom(reversed, null, -1)).toBeNull();
   });
 
-  it("gives each node's last event up to an event", () => {
-    fc.assert(
+  it("gives each node's last event up to an event", async () => {
+    await fc.assert(
       fc.property(executions(), fc.nat(), (execution, number) => {
         const event = number % execution.events.length;
         const by = execution.nodes.map((_, node) => {

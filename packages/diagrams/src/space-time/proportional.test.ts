@@ -1,5 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { crowded } from "../../test/examples.ts";
 import { layOut } from "./layout.ts";
@@ -42,8 +42,8 @@ describe("another window of a long run", () => {
   const { to } = wholeOf(layout);
   draw(layout, { window: { from: 0, to: 720 } }); // computes and caches everything that concerns the whole run
 
-  it("costs only as much as its own marks", () => {
-    fc.assert(
+  it("costs only as much as its own marks", async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 0, max: 1, noNaN: true }),
         fc.integer({ min: 40, max: 1_500 }),

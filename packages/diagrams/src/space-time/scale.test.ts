@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { position, timeScale } from "./scale.ts";
 
@@ -18,8 +18,8 @@ describe("time along the axis", () => {
     expect(places(ms(0, 50, 100, 400, 600))).toEqual([50, 100, 150, 450, 650]);
   });
 
-  it("never runs backward, and fills the whole length", () => {
-    fc.assert(
+  it("never runs backward, and fills the whole length", async () => {
+    await fc.assert(
       fc.property(moments, fc.integer({ min: 200, max: 5_000 }), (times, length) => {
         const along = places(times, length);
         along.forEach((place, i) => expect(place).toBeGreaterThan(along[i - 1] ?? -Infinity));
@@ -29,8 +29,8 @@ describe("time along the axis", () => {
     );
   });
 
-  it("has one slope outside folds, and no event inside a fold", () => {
-    fc.assert(
+  it("has one slope outside folds, and no event inside a fold", async () => {
+    await fc.assert(
       fc.property(moments, (times) => {
         const { pieces, perMicro } = timeScale(times, 0, 600);
         for (const { fromMicros, toMicros, from, to, folded } of pieces) {

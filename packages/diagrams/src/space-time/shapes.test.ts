@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { box, extentOf, meet, overlap, type Shape } from "./shapes.ts";
 
@@ -29,8 +29,8 @@ const contains = (shape: Shape, point: { x: number; y: number }) =>
   overlap(shape, [point, { x: point.x + 1e-9, y: point.y }]);
 
 describe("overlap", () => {
-  it("holds if two boxes share a point, and only if their bounding boxes overlap", () => {
-    fc.assert(
+  it("holds if two boxes share a point, and only if their bounding boxes overlap", async () => {
+    await fc.assert(
       fc.property(boxes, boxes, (a, b) => {
         const common = samples(a).some((point) => contains(b, point));
         if (common) expect(overlap(a, b)).toBe(true);

@@ -1,5 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { crowded, election, everyFate, heartbeats } from "../../test/examples.ts";
@@ -21,8 +21,8 @@ const hasFolds = ({ axis }: Drawing) => axis.folds.length > 0;
 const drawings = new Map<string, Drawing>();
 
 /** Draws random executions in both orientations. */
-function everywhere(check: (drawing: Drawing, execution: Execution) => void) {
-  fc.assert(
+async function everywhere(check: (drawing: Drawing, execution: Execution) => void) {
+  await fc.assert(
     fc.property(executions(), orientations, widths, (execution, orientation, width) => {
       const key = JSON.stringify([execution, orientation, width]);
       const drawing = drawings.get(key) ?? spaceTime(execution, { orientation, width });
@@ -33,16 +33,16 @@ function everywhere(check: (drawing: Drawing, execution: Execution) => void) {
 }
 
 describe("a space-time diagram", () => {
-  it("is the same for the same execution", { tags: "deep" }, () => {
-    everywhere((drawing, execution) => {
+  it("is the same for the same execution", { tags: "deep" }, async () => {
+    await everywhere((drawing, execution) => {
       const { orientation, width } = drawing;
       const again = spaceTime(structuredClone(execution), { orientation, width });
       expect(again).toEqual(drawing);
     });
   });
 
-  it("shows every event, message and timer inside its edges, rounded to tenths of pixels", () => {
-    everywhere((drawing, execution) => {
+  it("shows every event, message and timer inside its edges, rounded to tenths of pixels", async () => {
+    await everywhere((drawing, execution) => {
       expect(drawing.events.map(({ event }) => event)).toEqual(execution.events.map((_, event) => event));
       expect(drawing.arrows).toHaveLength(execution.envelopes.length);
       expect(drawing.timers).toHaveLength(execution.timers.length);
@@ -57,8 +57,8 @@ describe("a space-time diagram", () => {
     });
   });
 
-  it("draws the events of a node in time order, and time linearly except in folds", () => {
-    everywhere((drawing, execution) => {
+  it("draws the events of a node in time order, and time linearly except in folds", async () => {
+    await everywhere((drawing, execution) => {
       const start = along(drawing, drawing.axis.ticks[0]!.from); // the first tick is 0
       const latest = Math.max(...execution.events.map(({ at }) => at));
       const length = Math.max(...drawing.events.map(({ at }) => along(drawing, at))) - start;
@@ -73,8 +73,8 @@ describe("a space-time diagram", () => {
     });
   });
 
-  it("draws each delivered message from the sender's mark to the receiver's", () => {
-    everywhere((drawing) => {
+  it("draws each delivered message from the sender's mark to the receiver's", async () => {
+    await everywhere((drawing) => {
       for (const { path, end, sentBy, deliveredBy, fate } of drawing.arrows) {
         expect(points(path)[0]).toEqual(drawing.events[sentBy]!.at);
         if (fate !== "delivered") continue;
@@ -85,8 +85,8 @@ describe("a space-time diagram", () => {
     });
   });
 
-  it("ends lost messages between the lanes", () => {
-    everywhere((drawing, execution) => {
+  it("ends lost messages between the lanes", async () => {
+    await everywhere((drawing, execution) => {
       // A node that was never up has no line.
       const lanes = drawing.lanes.flatMap(({ pieces: [first] }) =>
         first ? [across(drawing, first.from)] : [],

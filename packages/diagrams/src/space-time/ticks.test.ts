@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { timeScale } from "./scale.ts";
 import { roundUp, ticks } from "./ticks.ts";
@@ -16,8 +16,8 @@ describe("ticks", () => {
     expect(texts([0, 1_500])).toEqual(["ms", "0", "0.2", "0.4", "0.6", "0.8", "1", "1.2", "1.4"]);
   });
 
-  it("are at least the requested distance apart in every linear stretch", () => {
-    fc.assert(
+  it("are at least the requested distance apart in every linear stretch", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 100_000_000 }),
         fc.integer({ min: 120, max: 2_000 }),

@@ -1,5 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { crowded, election, everyFate, partitioned } from "../../test/examples.ts";
@@ -35,8 +35,8 @@ const numbers = (list: readonly unknown[], isIt: (number: number) => boolean) =>
   list.flatMap((_, number) => (isIt(number) ? [number] : []));
 
 describe("a window of a drawing", () => {
-  it("draws exactly the marks that overlap it, at their positions in the whole drawing", () => {
-    fc.assert(
+  it("draws exactly the marks that overlap it, at their positions in the whole drawing", async () => {
+    await fc.assert(
       fc.property(views, ({ execution, layout, window }) => {
         const part = draw(layout, { window });
         const whole = draw(layout);
@@ -64,8 +64,8 @@ describe("a window of a drawing", () => {
     );
   });
 
-  it("draws only the part of lanes, ticks and partitions that is inside", () => {
-    fc.assert(
+  it("draws only the part of lanes, ticks and partitions that is inside", async () => {
+    await fc.assert(
       fc.property(views, ({ layout, window }) => {
         const along = (point: { x: number; y: number }) =>
           layout.frame.orientation === "horizontal" ? point.x : point.y;
@@ -100,8 +100,8 @@ describe("a window of a drawing", () => {
     }
   });
 
-  it("does not depend on the parts of the layout that were drawn before", { tags: "deep" }, () => {
-    fc.assert(
+  it("does not depend on the parts of the layout that were drawn before", { tags: "deep" }, async () => {
+    await fc.assert(
       fc.property(views, ({ layout, window }) => {
         const first = draw(layout, { window });
         draw(layout);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { crowded, heartbeats } from "../../test/examples.ts";
@@ -13,8 +13,8 @@ const zooms = fc.double({ min: 0.05, max: 60, noNaN: true });
 const orientations = fc.constantFrom<Orientation>("horizontal", "vertical");
 
 describe("zooming", () => {
-  it("keeps the moment under the pointer in place", () => {
-    fc.assert(
+  it("keeps the moment under the pointer in place", async () => {
+    await fc.assert(
       fc.property(
         executions(),
         orientations,
@@ -36,8 +36,8 @@ describe("zooming", () => {
     );
   });
 
-  it("zooming back returns to the same place", () => {
-    fc.assert(
+  it("zooming back returns to the same place", async () => {
+    await fc.assert(
       fc.property(executions(), zooms, share, (execution, zoom, where) => {
         const layouts = [1, zoom].map((each) =>
           layOut(execution, { orientation: "horizontal", width: 400, zoom: each }),
@@ -85,9 +85,9 @@ describe("zooming", () => {
   });
 });
 
-it("draws around a window all that it contains, stays within the whole, and is stable under small scrolls", () => {
+it("draws around a window all that it contains, stays within the whole, and is stable under small scrolls", async () => {
   const whole = { from: 0, to: 10_000 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.double({ min: 0, max: 9_300, noNaN: true }), (from) => {
       const drawn = aroundWindow({ from, to: from + 700 }, whole);
       expect(drawn.from <= from && drawn.to >= from + 700).toBe(true);

@@ -14,7 +14,7 @@ import {
   toJsonLines,
 } from "@lightcone/simulation";
 import { packExecution } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { renderHtml } from "../markup/render-html.ts";
 import { layOut } from "../space-time/layout.ts";
@@ -166,8 +166,8 @@ describe("figures", () => {
     ]);
   });
 
-  it("give every item of a tree its own place", () => {
-    fc.assert(
+  it("give every item of a tree its own place", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), (parents) => {
         const items = parents.map((parent, i) => ({ id: `${i}`, parent: `${parent % i}`, matters: false }));
         expect(new Set(placeTree(items, 30).map(({ level, lane }) => `${level} ${lane}`)).size).toBe(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { everyFate } from "../../test/examples.ts";
@@ -50,8 +50,8 @@ describe("rendering", () => {
     );
   });
 
-  it("never creates markup from a name, message, timer, state or property", () => {
-    fc.assert(
+  it("never creates markup from a name, message, timer, state or property", async () => {
+    await fc.assert(
       fc.property(
         executions({ events: 12 }),
         fc.array(hostile, { minLength: 6, maxLength: 6 }),

@@ -1,5 +1,5 @@
 import { lightCone } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions, executionsAndEvents } from "../../test/arbitrary.ts";
 import { election, everyFate, heartbeats, partitioned } from "../../test/examples.ts";
@@ -18,8 +18,8 @@ const classes = ({ attributes }: SvgElement) => String(attributes["class"] ?? ""
 const having = (tree: SvgElement, name: string) => all(tree).filter(({ attributes }) => name in attributes);
 
 describe("the SVG of a drawing", () => {
-  it("marks events and messages so that a page can find them", () => {
-    fc.assert(
+  it("marks events and messages so that a page can find them", async () => {
+    await fc.assert(
       fc.property(executions(), (execution) => {
         const tree = svg(spaceTime(execution, wide));
         const events = having(tree, "data-event").map(({ attributes }) => attributes["data-event"]);
@@ -43,8 +43,8 @@ describe("the SVG of a drawing", () => {
     expect(options.every(({ attributes }) => attributes["role"] === "option")).toBe(true);
   });
 
-  it("has one tab stop: the first event, or the chosen one", () => {
-    fc.assert(
+  it("has one tab stop: the first event, or the chosen one", async () => {
+    await fc.assert(
       fc.property(executionsAndEvents, ({ execution, event }) => {
         const drawing = spaceTime(execution, wide);
         const stops = (tree: SvgElement) =>
@@ -73,7 +73,7 @@ describe("the SVG of a drawing", () => {
     ]);
   });
 
-  it("has a sketch with the same arrows in the same styles, and without interaction", () => {
+  it("has a sketch with the same arrows in the same styles, and without interaction", async () => {
     /** The drawn paths of each look, in any order. */
     const looks = (tree: SvgElement) => {
       const arrows = all(tree).filter((found) => classes(found).includes("lc-arrow"));
@@ -85,7 +85,7 @@ describe("the SVG of a drawing", () => {
       );
       return drawn.sort();
     };
-    fc.assert(
+    await fc.assert(
       fc.property(executions(), (execution) => {
         const drawing = spaceTime(execution, wide);
         const sketch = sketchSvg(drawing);
@@ -113,8 +113,8 @@ describe("the SVG of a drawing", () => {
     expect(words.map((found) => classes(found).includes("lc-outside"))).toEqual([false, false]);
   });
 
-  it("dims exactly what is outside the light cone of the chosen event", () => {
-    fc.assert(
+  it("dims exactly what is outside the light cone of the chosen event", async () => {
+    await fc.assert(
       fc.property(executionsAndEvents, ({ execution, event }) => {
         const cone = lightCone(execution, event);
         const tree = svg(spaceTime(execution, wide), cone);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { election, everyFate, heartbeats } from "../../test/examples.ts";
@@ -40,8 +40,8 @@ describe("the sentence of an event", () => {
     ]);
   });
 
-  it("exists for every event, names its node and ends with a period", () => {
-    fc.assert(
+  it("exists for every event, names its node and ends with a period", async () => {
+    await fc.assert(
       fc.property(executions(), (execution) => {
         execution.events.forEach(({ node }, event) => {
           expect(sentence(execution, event)).toMatch(

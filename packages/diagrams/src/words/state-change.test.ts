@@ -1,5 +1,5 @@
 import type { Value } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { execution } from "../../test/story.ts";
@@ -65,8 +65,8 @@ describe("a state's change", () => {
     expect(stateChange(run, 2)).toEqual([]);
   });
 
-  it("is empty exactly if the states are equal", () => {
-    fc.assert(
+  it("is empty exactly if the states are equal", async () => {
+    await fc.assert(
       fc.property(executions(), (run) => {
         run.events.forEach(({ before, after }, event) => {
           const same = before !== null && isSame(run.states[before], run.states[after]);
@@ -78,8 +78,8 @@ describe("a state's change", () => {
 });
 
 describe("isSame", () => {
-  it("compares plain data regardless of key order and depth", () => {
-    fc.assert(
+  it("compares plain data regardless of key order and depth", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         expect(isSame(a as Value, structuredClone(a) as Value)).toBe(true);
         expect(isSame(a as Value, b as Value)).toBe(isSame(b as Value, a as Value));

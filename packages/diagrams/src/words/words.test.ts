@@ -1,5 +1,5 @@
 import type { Value } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration } from "./duration.ts";
 import { inspect } from "./inspect.ts";
@@ -34,9 +34,9 @@ describe("text from a learner's code", () => {
     expect(visible("naïve 数据 👩‍💻")).toBe("naïve 数据 👩‍💻");
   });
 
-  it("is cut between characters, and never exceeds the limit", () => {
+  it("is cut between characters, and never exceeds the limit", async () => {
     expect(clip("👩👩👩👩", 3)).toBe("👩👩…");
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.integer({ min: 1, max: 60 }), (raw, limit) => {
         expect([...brief(raw, limit)].length).toBeLessThanOrEqual(limit);
         expect(brief(raw, limit)).not.toMatch(/[\p{Cc}\p{Cs}]/u);
@@ -60,7 +60,7 @@ describe("inspect", () => {
     [[[[[[[[1]]]]]]], "[[[[[[[…]]]]]]]"],
   ])("writes %j", (value, written) => expect(inspect(value)).toBe(written));
 
-  it("is bounded for any size and depth of the value", () => {
+  it("is bounded for any size and depth of the value", async () => {
     const deep = Array.from({ length: 100_000 }).reduce<Value>((inner) => [inner], 1);
     expect(inspect(deep)).toBe("[[[[[[[…]]]]]]]".slice(0, 80));
     expect(
@@ -70,18 +70,18 @@ describe("inspect", () => {
       ),
     ).toHaveLength(30);
     expect(inspect({ log: "x".repeat(1_000_000) }, 30)).toBe(`{ log: "${"x".repeat(21)}…`);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.integer({ min: 1, max: 100 }), (value, limit) => {
         expect([...inspect(value as Value, limit)].length).toBeLessThanOrEqual(limit);
       }),
     );
   });
 
-  it("writes short values in valid notation", () => {
+  it("writes short values in valid notation", async () => {
     const flat = fc.array(
       fc.oneof(fc.integer(), fc.boolean(), fc.constant(null), fc.stringMatching(/^[\w "\\]*$/)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(flat, (value) => {
         expect(JSON.parse(inspect(value, 100_000))).toEqual(value);
       }),

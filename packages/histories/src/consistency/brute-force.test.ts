@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomHistories, type Shape } from "../history/fixtures/random-history.ts";
 import { operationsOf } from "../history/operation.ts";
@@ -38,9 +38,9 @@ type History = Parameters<typeof operationsOf>[0];
 const runs = deep(400, 4_000);
 
 /** Checks a property of histories, and that it is often true and often false. */
-function both(histories: fc.Arbitrary<History>, check: (history: History) => boolean): void {
+async function both(histories: fc.Arbitrary<History>, check: (history: History) => boolean): Promise<void> {
   let yes = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(histories, (history) => {
       if (check(history)) yes++;
     }),
@@ -79,8 +79,8 @@ describe("W1 sequential consistency, compared with a checker that tries all orde
       most: 6,
     },
   };
-  it.each(Object.entries(shapes))("%s", (_, shape) => {
-    both(randomHistories(shape), (history) => {
+  it.each(Object.entries(shapes))("%s", async (_, shape) => {
+    await both(randomHistories(shape), (history) => {
       const operations = operationsOf(history);
       const { kind } = checkSequential(shape.specification, operations, new Allowance({}));
       expect(kind).toBe(explains(shape.specification, operations, inProgram) ? "holds" : "fails");
@@ -90,8 +90,8 @@ describe("W1 sequential consistency, compared with a checker that tries all orde
 });
 
 describe("W1 weaker models, compared with their definitions", () => {
-  it("causal", () => {
-    both(staleHistories(8), (history) => {
+  it("causal", async () => {
+    await both(staleHistories(8), (history) => {
       const { accesses, sources } = accessesAndSources(history);
       const { kind } = checkCausal(accesses, sources, keyValue);
       expect(kind).toBe(isCausal(accesses, sources) ? "holds" : "fails");
@@ -99,8 +99,8 @@ describe("W1 weaker models, compared with their definitions", () => {
     });
   });
 
-  it.each(sessionGuarantees)("%s", (guarantee) => {
-    both(staleHistories(10), (history) => {
+  it.each(sessionGuarantees)("%s", async (guarantee) => {
+    await both(staleHistories(10), (history) => {
       const { accesses, sources } = accessesAndSources(history);
       const { kind } = checkSessions(guarantee, accesses, sources, keyValue);
       expect(kind).toBe(keepsSession(guarantee, accesses, sources) ? "holds" : "fails");
@@ -108,7 +108,7 @@ describe("W1 weaker models, compared with their definitions", () => {
     });
   });
 
-  it.each(["regular", "safe"] as const)("%s registers", (model) => {
+  it.each(["regular", "safe"] as const)("%s registers", async (model) => {
     const shape: Shape = {
       ...stale,
       specification: register,
@@ -116,7 +116,7 @@ describe("W1 weaker models, compared with their definitions", () => {
       lies: [null, 1, 2, 3],
       areUnique: false,
     };
-    both(randomHistories(shape), (history) => {
+    await both(randomHistories(shape), (history) => {
       const operations = operationsOf(history);
       const accesses = accessesOf(register, operations);
       if (typeof accesses === "string") throw new Error(accesses);
@@ -144,9 +144,9 @@ describe("W1 weaker models, compared with their definitions", () => {
 });
 
 describe("W2 stronger models imply weaker ones", () => {
-  it("linearizable, sequential, causal, sessions; linearizable, regular, safe", () => {
+  it("linearizable, sequential, causal, sessions; linearizable, regular, safe", async () => {
     const seen = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(randomHistories({ ...stale, lying: 15 }), staleHistories(7)), (history) => {
         const { accesses, sources } = accessesAndSources(history);
         const linearizable = checkLinearizability(keyValue, history).kind === "ok";

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { operationsOf } from "../history/operation.ts";
 import { explains, inProgram, inTime } from "../linearizability/fixtures/brute-force.ts";
@@ -71,7 +71,7 @@ const claims = {
   },
 };
 
-const reasons = fc.sample(staleHistories(9), { seed: 1, numRuns: seeds }).flatMap((history) => {
+const reasons = (await fc.sample(staleHistories(9), { seed: 1, numRuns: seeds })).flatMap((history) => {
   const all = operationsOf(history);
   return classify(history, { specification: keyValue })
     .filter(({ model, finding }) => model !== "linearizable" && finding.kind === "fails")

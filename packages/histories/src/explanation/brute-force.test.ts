@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomHistories } from "../history/fixtures/random-history.ts";
 import { operationsOf, upTo } from "../history/operation.ts";
@@ -31,9 +31,9 @@ const all = {
 };
 
 /** The illegal histories of a shape, each up to its wrong answer. In every third one, an operation is refused. */
-function casesOf(shape) {
+async function casesOf(shape) {
   const { specification } = shape;
-  return fc.sample(randomHistories(shape), { seed: 1, numRuns: seeds }).flatMap((events, n) => {
+  return (await fc.sample(randomHistories(shape), { seed: 1, numRuns: seeds })).flatMap((events, n) => {
     const isRefused = ({ kind, id }) => n % 3 === 0 && kind === "ok" && id === `${1 + (n % 4)}`;
     const history = events.map((event) => (isRefused(event) ? { ...event, kind: "fail" } : event));
     const { evidence } = checkLinearizability(specification, history);
@@ -131,7 +131,9 @@ const claims = {
   repeated: (other, { blocking, others, fits }) => fits(...others, blocking, open(other)),
 };
 
-const cases = Object.entries(all).map(([name, shape]) => [name, casesOf(shape)]);
+const cases = await Promise.all(
+  Object.entries(all).map(async ([name, shape]) => [name, await casesOf(shape)]),
+);
 
 describe.each(cases)("explanations of %s, compared with a checker that tries all orders", (name, own) => {
   it("L6 a list of allowed results is exact or absent, in the data and in both sentences", () => {

@@ -1,5 +1,5 @@
 import { canonicalText } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hashOf, isSame } from "./equality.ts";
 
@@ -28,8 +28,8 @@ describe("equality of plain data", () => {
     expect(wrong).toEqual([]);
   });
 
-  it("finds any value equal to a copy with sorted keys", () => {
-    fc.assert(
+  it("finds any value equal to a copy with sorted keys", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const copy: unknown = JSON.parse(canonicalText(value));
         expect([isSame(value, copy), hashOf(copy)]).toEqual([true, hashOf(value)]);

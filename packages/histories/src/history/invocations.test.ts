@@ -1,13 +1,13 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Invocations } from "./invocations.ts";
 
-it("finds invocations and repeated ids like a map, whatever the order of the ids", () => {
+it("finds invocations and repeated ids like a map, whatever the order of the ids", async () => {
   const step = fc.record({
     adds: fc.boolean(),
     id: fc.constantFrom("", "1", "2", "9", "10", "11", "a", "ab"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30, size: "max" }), (steps) => {
       const ours = new Invocations();
       const theirs = new Map<string, number>();

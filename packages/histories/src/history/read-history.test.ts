@@ -1,6 +1,6 @@
 import { deep } from "@lightcone/config/covered";
 import { type HistoryEvent, historyToJson, toJepsenEdn } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { keyValue } from "../specifications/key-value.ts";
 import { casRegister } from "../specifications/register.ts";
@@ -126,7 +126,7 @@ describe("H2 H3 EDN, as Jepsen and Knossos write it", () => {
     expect(operationLines(lock)).toEqual(["0 acquire() → 7 1", "0 read() → [1,2,3] 5"]);
   });
 
-  it("H4 the kernel's EDN is read", () => {
+  it("H4 the kernel's EDN is read", async () => {
     const shape = { clients: 3, most: 8, withOpen: true, areUnique: true } as const;
     const histories = fc.oneof(
       randomHistories({
@@ -151,7 +151,7 @@ describe("H2 H3 EDN, as Jepsen and Knossos write it", () => {
     );
     const shown = (history: readonly HistoryEvent[]) =>
       operationsOf(history).map(({ operation, result, returned }) => ({ operation, result, returned }));
-    fc.assert(
+    await fc.assert(
       fc.property(histories, (history) => {
         // These options take a failed read or write as unknown, so the history is exported without its failures.
         const failed = new Set(
@@ -233,7 +233,7 @@ describe("H4 files from any program", () => {
       ]);
   });
 
-  it("a damaged recording gives a history, or a line with a reason", () => {
+  it("a damaged recording gives a history, or a line with a reason", async () => {
     const pieces = ["[", "]", "{", "}", ")", "#{", '"', "\\", ":", "#", "nil", "\0", "1e999", ":ok", ":info"];
     const cut = fc.record({ at: fc.nat(), most: fc.nat(5), piece: fc.constantFrom("", ...pieces) });
     const recordings = fc.constantFrom(
@@ -245,7 +245,7 @@ describe("H4 files from any program", () => {
       'client,f,value,result,start,end\n1,cas,"[1,2]",true,1,2\n2,read,,2,3,4\n',
     );
     let read = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(recordings, fc.array(cut, { minLength: 1, maxLength: 3 }), (whole, cuts) => {
         const text = cuts.reduce((left, { at, most, piece }) => {
           const place = at % (left.length + 1);

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomHistories } from "../history/fixtures/random-history.ts";
 import { operationsOf } from "../history/operation.ts";
@@ -9,10 +9,10 @@ import { isLinearization } from "./fixtures/is-linearization.ts";
 import { shapes } from "./fixtures/shapes.ts";
 
 describe("L1 compared with a checker that tries all orders", () => {
-  it.each(Object.entries(shapes))("%s: the same verdict", (_, shape) => {
+  it.each(Object.entries(shapes))("%s: the same verdict", async (_, shape) => {
     const runs = deep(100, 1_500);
     const counts = { ok: 0, illegal: 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(randomHistories(shape), (history) => {
         const { specification } = shape;
         const operations = operationsOf(history);

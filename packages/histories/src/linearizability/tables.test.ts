@@ -1,6 +1,6 @@
 import type { Value } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hashOf } from "../history/equality.ts";
 import { historyOf } from "../history/intervals.ts";
@@ -14,8 +14,8 @@ import { IMPOSSIBLE, Transitions } from "./transitions.ts";
 import { UnplacedOperations } from "./unplaced-operations.ts";
 
 describe("L9 numbering", () => {
-  it("gives equal texts the same number, and counts them", () => {
-    fc.assert(
+  it("gives equal texts the same number, and counts them", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string({ maxLength: 3 }), { maxLength: 300 }), (texts) => {
         const ours = new Numbering();
         const theirs = new Map<string, number>();
@@ -30,10 +30,10 @@ describe("L9 numbering", () => {
 });
 
 describe("L9 kinds", () => {
-  it("gives operations the same number exactly if they and their results have the same text", () => {
+  it("gives operations the same number exactly if they and their results have the same text", async () => {
     const operation = fc.dictionary(fc.constantFrom("f", "key"), fc.constantFrom<Value>(0, 1, "1", [1]));
     const call = fc.tuple(operation, fc.constantFrom(undefined, null, 0, "?"));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(call, { maxLength: 200, size: "max" }), (calls) => {
         const ours = new Kinds(counter);
         const theirs = new Numbering();
@@ -79,10 +79,10 @@ describe("L9 transitions", () => {
 });
 
 describe("L9 unplaced operations", () => {
-  it("stay sorted by response, and return to any earlier content", () => {
+  it("stay sorted by response, and return to any earlier content", async () => {
     const responses = fc.shuffledSubarray([...Array(12).keys()], { minLength: 12 });
     const step = fc.record({ deed: fc.constantFrom("add", "add", "remove", "undo"), pick: fc.nat(99) });
-    fc.assert(
+    await fc.assert(
       fc.property(responses, fc.array(step, { maxLength: 60, size: "max" }), (responseOf, steps) => {
         const ours = new UnplacedOperations(Int32Array.from(responseOf));
         const versions = [{ added: 0, list: [] as readonly number[] }];
@@ -113,9 +113,9 @@ describe("L9 unplaced operations", () => {
 describe("L9 configurations", () => {
   const isSubset = (a: number, b: number) => (a & ~b) === 0;
 
-  it("keeps every configuration that no kept one dominates, and forgets nothing", () => {
+  it("keeps every configuration that no kept one dominates, and forgets nothing", async () => {
     const step = fc.record({ key: fc.tuple(fc.nat(3), fc.nat(2)), set: fc.nat(15) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const ours = new Configurations(2, 1, new Allowance({}));
         const theirs: { key: string; set: number }[] = [];

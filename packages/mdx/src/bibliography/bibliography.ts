@@ -1,5 +1,5 @@
 /** Reads `content/bibliography.json`, the works that the course cites. */
-import { groupBy, listed } from "@lightcone/base";
+import { listed } from "@lightcone/base";
 import { z } from "zod";
 import type { LessonProblem } from "../model/ir.ts";
 import { readJson } from "../diagnostics/json.ts";
@@ -107,8 +107,8 @@ function areDistinct(one: Undated, other: Undated): boolean {
 
 /** Numbers the works among entries with the same names and year. Entries for the same work get the same number. */
 function numbersOf(entries: readonly Undated[]): { numbers: Map<Undated, number>; count: number } {
-  const byDoi = groupBy(entries, doiOf);
-  const byTitle = groupBy(entries, titleKey);
+  const byDoi = Map.groupBy(entries, doiOf);
+  const byTitle = Map.groupBy(entries, titleKey);
   const works: Undated[][] = [];
   const numbers = new Map<Undated, number>();
   for (const entry of entries) {
@@ -127,7 +127,7 @@ function numbersOf(entries: readonly Undated[]): { numbers: Map<Undated, number>
 /** Afterward, two entries have the same `by` and `when` only if they describe the same work. */
 export function withYears(works: readonly Undated[]): Work[] {
   const keyOf = ({ by, year }: Undated) => `${year} ${by}`;
-  const alike = new Map([...groupBy(works, keyOf)].map(([key, group]) => [key, numbersOf(group)]));
+  const alike = new Map([...Map.groupBy(works, keyOf)].map(([key, group]) => [key, numbersOf(group)]));
   return works.map((each) => {
     const { numbers, count } = alike.get(keyOf(each))!;
     const letters = count === 1 ? "" : lettersFor(numbers.get(each)!);

@@ -1,5 +1,4 @@
 /** The works that a reference manager has exported. There may be thousands, and a course takes only those that it cites. */
-import { groupBy } from "@lightcone/base";
 import type { Work } from "./bibliography.ts";
 import type { CourseFolder } from "../files/course-folder.ts";
 import { decodeFile } from "../files/decode-text.ts";
@@ -64,7 +63,7 @@ async function readExported(file: string, bytes: Uint8Array): Promise<Loaded<Exp
 }
 
 function collectionOf(files: readonly ExportedFile[], written: readonly Work[]): Collection {
-  const byId = groupBy(
+  const byId = Map.groupBy(
     files.flatMap(({ entries }) => entries),
     ({ id }) => id,
   );
@@ -89,7 +88,7 @@ function collectionOf(files: readonly ExportedFile[], written: readonly Work[]):
 
 /** As in BibTeX, the first entry with an id counts. A mere copy of it is harmless. */
 const repeatedIds = (entries: readonly Entry[]) =>
-  [...groupBy(entries, ({ id }) => id).values()].flatMap(([first, ...later]) =>
+  [...Map.groupBy(entries, ({ id }) => id).values()].flatMap(([first, ...later]) =>
     later
       .filter((entry) => entry.content() !== first!.content())
       .map((entry) => ignored(entry, `the entry on line ${first!.position().line}`)),

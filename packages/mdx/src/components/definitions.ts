@@ -2,7 +2,6 @@
  * The components that a lesson defines with `export`. They go into its bundle like imported ones, so that they can have state and
  * handlers. So does all other code of the text that needs them or an import; the server evaluates the rest.
  */
-import { groupBy } from "@lightcone/base";
 import { visit } from "unist-util-visit";
 import { namesIn } from "./code-names.ts";
 import type { CodeNode } from "./shown-value.ts";
@@ -96,7 +95,7 @@ function dependentsOf(names: readonly string[], statements: readonly Statement[]
       const { used, elements } = namesIn(statement as unknown as CodeNode);
       return [...used, ...elements].map((name) => ({ name, statement }));
     });
-  const usesByName = groupBy(uses, ({ name }) => name);
+  const usesByName = Map.groupBy(uses, ({ name }) => name);
   const found = new Set<Statement>();
   const waiting = new Set(names);
   for (const name of waiting)

@@ -1,4 +1,3 @@
-import { groupBy } from "@lightcone/base";
 import {
   isMap,
   isScalar,
@@ -64,9 +63,9 @@ export function readDocument<T>(
   const parsed = schema.safeParse(content);
   if (parsed.success) return { ok: true, value: parsed.data, locate };
   const complaints = parsed.error.issues.flatMap((issue) => describe(issue, document, schema, name));
-  const byParent = groupBy(complaints, ({ path }) => parentName(path));
+  const byParent = Map.groupBy(complaints, ({ path }) => parentName(path));
   // A value may break several rules, but it needs only one correction.
-  const problems = [...groupBy(complaints, ({ message }) => message).values()]
+  const problems = [...Map.groupBy(complaints, ({ message }) => message).values()]
     .map(([first]) => first!)
     .filter(
       ({ path, isMissing }) => isMissing !== true || !isMisspelled(path, byParent.get(parentName(path))!),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseLesson } from "./parse-lesson.ts";
 
@@ -126,8 +126,8 @@ describe("a cell's position", () => {
     maxLength: 6,
   });
 
-  test("is the line of its code, after any text", () => {
-    fc.assert(
+  test("is the line of its code, after any text", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.array(paragraph), code), { minLength: 1, maxLength: 5 }), (blocks) => {
         const parts = blocks.map(
           ([before, lines], place) =>
@@ -179,9 +179,9 @@ describe("heading ids", () => {
     ).toEqual(["lamports-happened-before-1978", "old-new-things", "größe--übersicht", "時計", "section"]);
   });
 
-  test("are unique for any headings", () => {
+  test("are unique for any headings", async () => {
     const heading = fc.constantFrom("Clocks", "Clocks 1", "Clocks-1", "clocks", "!");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(heading), (headings) => {
         const ids = idsOf(...headings);
         expect(ids).toHaveLength(headings.length);

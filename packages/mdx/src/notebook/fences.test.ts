@@ -1,7 +1,7 @@
 /** The scanner of fences is in `base`, which has no parser to compare it with. */
 import { findFencedBlocks } from "@lightcone/base";
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import remarkGfm from "remark-gfm";
 import remarkMdx from "remark-mdx";
 import remarkParse from "remark-parse";
@@ -46,9 +46,9 @@ function parsedBlocks(text: string, dialect: keyof typeof parsers) {
 
 test.each(["mdx", "markdown"] as const)(
   "the scanner finds the same blocks as the parser of %s",
-  (dialect) => {
+  async (dialect) => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const blocks = findFencedBlocks(text, { dialect });
         // In plain Markdown, the scanner is deliberately more lenient about indented fences.

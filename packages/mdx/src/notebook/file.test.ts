@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { textElements } from "../text/element-names.ts";
 import { parseLesson } from "../lesson/parse-lesson.ts";
@@ -96,8 +96,8 @@ describe("in every notebook", () => {
     blocks: fc.array(block, { maxLength: 5 }).map((makers) => makers.map((make, index) => make(index))),
   });
 
-  test("the file gives the same notebook again, and a lesson with the same code", () => {
-    fc.assert(
+  test("the file gives the same notebook again, and a lesson with the same code", async () => {
+    await fc.assert(
       fc.property(documents, (document) => {
         expect(again(document)).toEqual(document);
         const reading = asLesson(writeNotebook(document));
@@ -108,7 +108,7 @@ describe("in every notebook", () => {
     );
   });
 
-  test("any text keeps its letters, and leaves the cell after it alone", () => {
+  test("any text keeps its letters, and leaves the cell after it alone", async () => {
     const parts = [
       ..."<>{}$`*\\ ",
       "\n",
@@ -122,7 +122,7 @@ describe("in every notebook", () => {
       "</Finding>",
       "<Finding>",
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(from(...parts, "```ts cell id=after\n", "[Q](javascript:x)"), (typed) => {
         const file = writeNotebook({ title: "T", blocks: [text(typed), code("after", "1;")] });
         const { blocks } = valueOf(readNotebook(file, "own.mdx"));

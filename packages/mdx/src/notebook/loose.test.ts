@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseLesson } from "../lesson/parse-lesson.ts";
 import { code, problemsOf, slider, text } from "./fixtures/blocks.ts";
@@ -79,7 +79,7 @@ size;
   });
 });
 
-test("any text becomes a valid notebook", () => {
+test("any text becomes a valid notebook", async () => {
   const parts = [
     ...[
       ..."<>{}$`*\\ x",
@@ -107,7 +107,7 @@ test("any text becomes a valid notebook", () => {
       writeBlock(slider("a")),
     ],
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...parts), { maxLength: 12 }), (some) => {
       const document = { title: "T", blocks: looseBlocks(some.join("")).blocks };
       expect(isNotebook(document)).toBe(true);

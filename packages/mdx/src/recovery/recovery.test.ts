@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { lessonWithSlips, passages } from "../../test/mistakes/independent.ts";
 import { head, quiz, task } from "../../test/mistakes/texts.ts";
@@ -35,9 +35,9 @@ describe("independent slips", () => {
     expect(messagesWith([slip])).toEqual([expect.stringContaining(slip.says)]);
   });
 
-  test("give exactly the union of their messages", () => {
+  test("give exactly the union of their messages", async () => {
     const alone = new Map(passages.map((slip) => [slip, messagesWith([slip])]));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(passages), (slips) => {
         expect(messagesWith(slips)).toEqual(slips.flatMap((slip) => alone.get(slip)));
       }),

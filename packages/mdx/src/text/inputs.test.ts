@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseLesson } from "../lesson/parse-lesson.ts";
 
@@ -81,7 +81,7 @@ describe("inputs", () => {
     ]);
   });
 
-  test("accept exactly the values on a step between the ends", () => {
+  test("accept exactly the values on a step between the ends", async () => {
     const steps = fc.record({
       min: fc.integer({ min: -50, max: 50 }),
       count: fc.integer({ min: 1, max: 1000 }),
@@ -89,7 +89,7 @@ describe("inputs", () => {
       at: fc.integer({ min: -3, max: 1003 }),
       off: fc.constantFrom(0, 0, 0.5),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, ({ min, count, step, at, off }) => {
         const value = min + (at + off) * step;
         const text = `<Slider name="x" label="X" min={${min}} max={${min + count * step}} step={${step}} value={${value}} />`;

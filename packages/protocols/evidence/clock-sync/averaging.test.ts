@@ -11,7 +11,7 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { skewMs } from "../../src/clock-sync/averaging.ts";
 import { averaging, type State } from "../../src/clock-sync/index.ts";
@@ -149,8 +149,8 @@ describe("shifting", () => {
     }
   });
 
-  it("refutes every algorithm that claims to do better than u (1 - 1 / n)", () => {
-    fc.assert(
+  it("refutes every algorithm that claims to do better than u (1 - 1 / n)", async () => {
+    await fc.assert(
       fc.property(anyAlgorithm, fc.constantFrom(...sizes), (algorithm, n) => {
         expect(worstOfShifted(algorithm, n, d, u)).toBeGreaterThanOrEqual(u * (1 - 1 / n) - 1e-9);
       }),

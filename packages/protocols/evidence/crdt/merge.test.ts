@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { growOnlySet, observedRemoveSet, type Replicated } from "../../src/crdt/index.ts";
 
@@ -32,9 +32,9 @@ describe("a merge", () => {
 
   it.each([growOnlySet as Replicated<unknown>, observedRemoveSet as Replicated<unknown>])(
     "of $name is commutative, associative and idempotent, and contains both copies",
-    (type) => {
+    async (type) => {
       const { merge, isWithin } = type;
-      fc.assert(
+      await fc.assert(
         fc.property(doings, (doing) => {
           const [a, b, c] = copies(type, doing);
           expect(merge(a, b)).toEqual(merge(b, a));

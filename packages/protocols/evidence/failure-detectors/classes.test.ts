@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   classes,
@@ -128,10 +128,10 @@ describe("classes", () => {
     endedAtMs: fc.constant(2_000),
   });
 
-  it("include one another as in the paper's figure", () => {
+  it("include one another as in the paper's figure", async () => {
     const met = new Set<DetectorClass>();
     const left = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(histories, (seen) => {
         const found = classesOf(seen, byMs);
         found.forEach((name) => met.add(name));

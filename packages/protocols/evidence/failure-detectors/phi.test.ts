@@ -10,7 +10,7 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { classesOf, phiAccrual, suspicionsOf } from "../../src/failure-detectors/index.ts";
 import { describeGaps, type Gaps, phiAfter, silenceAt } from "../../src/failure-detectors/phi.ts";
@@ -18,7 +18,7 @@ import { describeGaps, type Gaps, phiAfter, silenceAt } from "../../src/failure-
 const failures = crashStop({ f: 1 });
 
 describe("phi", () => {
-  it("is the inverse of `silenceAt`", () => {
+  it("is the inverse of `silenceAt`", async () => {
     const gaps: fc.Arbitrary<Gaps> = fc.oneof(
       fc.record({
         kind: fc.constant("normal" as const),
@@ -27,7 +27,7 @@ describe("phi", () => {
       }),
       fc.record({ kind: fc.constant("exponential" as const), mean: fc.integer({ min: 1, max: 500 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, fc.double({ min: 0.01, max: 100, noNaN: true }), (known, phi) => {
         expect(phiAfter(silenceAt(phi, known), known)).toBeCloseTo(phi, 6);
       }),

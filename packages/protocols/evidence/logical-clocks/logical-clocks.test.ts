@@ -10,7 +10,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import type { Tagged } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { isEarlierHybrid } from "../../src/logical-clocks/hybrid.ts";
 import {
@@ -106,8 +106,8 @@ describe("vector clocks", () => {
 
   const vectors: fc.Arbitrary<Vector> = fc.record({ A: fc.nat(3), B: fc.nat(3), C: fc.nat(3) });
 
-  it("merge into the smallest vector that contains both", () => {
-    fc.assert(
+  it("merge into the smallest vector that contains both", async () => {
+    await fc.assert(
       fc.property(vectors, vectors, vectors, (a, b, other) => {
         const both = merged(a, b);
         expect(isWithin(a, both) && isWithin(b, both)).toBe(true);
@@ -116,8 +116,8 @@ describe("vector clocks", () => {
     );
   });
 
-  it("are exactly one of before, after, equal, or concurrent", () => {
-    fc.assert(
+  it("are exactly one of before, after, equal, or concurrent", async () => {
+    await fc.assert(
       fc.property(vectors, vectors, (a, b) => {
         const isSame = isWithin(a, b) && isWithin(b, a);
         expect([isBefore(a, b), isBefore(b, a), areConcurrent(a, b), isSame].filter(Boolean)).toEqual([true]);

@@ -1,5 +1,5 @@
 import { draw, stream } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { backoffChoices, backoffMs } from "../../src/profile-call/backoff.ts";
 import { allows, called, cooled } from "../../src/profile-call/circuit-breaker.ts";
@@ -20,8 +20,8 @@ const unit = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 const breaking = { failures: 10, window: 20, coolMs: 1_000 };
 
 describe("backoff", () => {
-  it("stays between 0 and the cap, and grows with the draw", () => {
-    fc.assert(
+  it("stays between 0 and the cap, and grows with the draw", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...backoffPolicies),
         fc.integer({ min: 1, max: 40 }),
@@ -83,8 +83,8 @@ describe("retries", () => {
       expect(callsAtTheBottom(layers, tries)).toBe(tries ** layers);
   });
 
-  it("never exceed the budget, whatever fails", () => {
-    fc.assert(
+  it("never exceed the budget, whatever fails", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { maxLength: 300 }), (events) => {
         const budget = { earned: 0.1, saved: 10 };
         let purse = 0;

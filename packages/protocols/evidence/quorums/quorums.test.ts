@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { choices } from "../../src/quorums/availability.ts";
 import {
@@ -87,8 +87,8 @@ describe("intersection", () => {
     });
   });
 
-  it("q and r of n nodes share at least q + r - n, if that is positive", () => {
-    fc.assert(
+  it("q and r of n nodes share at least q + r - n, if that is positive", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 6 }), fc.nat(), fc.nat(), (n, a, b) => {
         const q = 1 + (a % n);
         const r = 1 + (b % n);
@@ -120,8 +120,8 @@ describe("intersection", () => {
 });
 
 describe("availability", () => {
-  it("is the same by counting and by the formula", () => {
-    fc.assert(
+  it("is the same by counting and by the formula", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 9 }),
         fc.nat(),
@@ -171,9 +171,9 @@ it("the README's example prints what its comments say", () => {
 });
 
 describe("load", () => {
-  it("is at least the lower bound with any strategy", () => {
+  it("is at least the lower bound with any strategy", async () => {
     const system = majorities(names(5));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 10, maxLength: 10 }),
         (strategy) => {

@@ -1,7 +1,7 @@
 import { explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, ring, simulate, storyOf, systemModel } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { changRoberts, meanMessages, messagesFor } from "../../src/ring-election/index.ts";
 import { readme } from "../fixtures/readme.ts";
@@ -29,9 +29,9 @@ describe("Chang-Roberts election", () => {
     expect(readme(import.meta.url)).toContain(flow);
   });
 
-  it("elects the greatest number with exactly messagesFor(numbers) messages", () => {
+  it("elects the greatest number with exactly messagesFor(numbers) messages", async () => {
     const numRuns = deep(100, 1_000);
-    fc.assert(
+    await fc.assert(
       fc.property(arrangement, fc.nat(), (numbers, seed) => {
         const options = { nodes: numbers.length, model, seed, until: { timeMs: 1e8 } };
         const run = simulate(changRoberts({ numbers }), options);

@@ -144,8 +144,6 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
     const members = childrenOf(node);
     const hasAsync = members.some(isAsyncMethod);
     if (hasAsync) edits.insert(node.start, ` ${helperName}.tagMethods(`);
-    // In Node 20, each new field of a plain copy, `{ ...options }`, costs a microsecond. This prefix avoids V8's way of copying.
-    if (members[0]?.type === "SpreadElement") edits.insert(node.start + 1, "...null,");
     visitChildren(node, scope);
     if (hasAsync) edits.insert(node.end, ")");
   }

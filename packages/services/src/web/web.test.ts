@@ -1,6 +1,6 @@
 /** Node's own classes are the reference. */
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import * as web from "./index.ts";
 
@@ -35,11 +35,11 @@ test.each([
   expect(partsOf(new web.URL(...given))).toEqual(partsOf(new URL(...given))),
 );
 
-test("a URL is valid, and changes, exactly as in Node", () => {
+test("a URL is valid, and changes, exactly as in Node", async () => {
   const pieces = "a B 1 256 0x / // \\ ../ : :80 :99999 @ ? # % %41 [::1] [ é =".split(" ");
   const text = fc.array(fc.constantFrom(...pieces, " "), { maxLength: 5 }).map((all) => all.join(""));
   const part = fc.constantFrom("pathname", "search", "hash", "username", "password");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom("", "http://", "https:"), text, part, text, (start, rest, name, value) => {
       const [ours, theirs] = [web, globalThis].map(({ URL }) => {
         const url = URL.parse(start + rest, "http://base/a/b?c");
@@ -51,13 +51,13 @@ test("a URL is valid, and changes, exactly as in Node", () => {
   );
 });
 
-test("parameters and headers behave as usual", () => {
+test("parameters and headers behave as usual", async () => {
   const change = fc.tuple(
     fc.constantFrom("set", "append", "delete"),
     fc.constantFrom("a", "A", "b"),
     fc.stringMatching(/^[!-~]{1,4}$/),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change), (changes) => {
       const [ours, theirs] = [web, globalThis].map(({ URL, Headers }) => {
         const url = new URL("http://a/?b=1");

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import * as own from "./index.ts";
 
@@ -63,9 +63,9 @@ describe("accuracy", () => {
   const unaryCase = (name: (typeof unary)[number], x: number) =>
     expectNear(own[name](x), Math[name](x), () => `${name}(${x})`);
 
-  test.each(unary)("%s is within the bound of this engine's", (name) => {
+  test.each(unary)("%s is within the bound of this engine's", async (name) => {
     for (const x of [NaN, ...edges]) unaryCase(name, x);
-    fc.assert(
+    await fc.assert(
       fc.property(anyNumber, (x) => unaryCase(name, x)),
       { numRuns },
     );
@@ -74,9 +74,9 @@ describe("accuracy", () => {
   const binaryCase = (name: (typeof binary)[number], x: number, y: number) =>
     expectNear(own[name](x, y), Math[name](x, y), () => `${name}(${x}, ${y})`);
 
-  test.each(binary)("%s is within the bound of this engine's", (name) => {
+  test.each(binary)("%s is within the bound of this engine's", async (name) => {
     for (const x of [NaN, ...edges]) for (const y of [NaN, ...edges]) binaryCase(name, x, y);
-    fc.assert(
+    await fc.assert(
       fc.property(anyNumber, anyNumber, (x, y) => binaryCase(name, x, y)),
       { numRuns },
     );

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   checkLatency,
@@ -188,8 +188,8 @@ const unit = fc.oneof(
 );
 
 describe("every latency", () => {
-  it("is a whole number of microseconds, at least one, and never decreases as the first draw grows", () => {
-    fc.assert(
+  it("is a whole number of microseconds, at least one, and never decreases as the first draw grows", async () => {
+    await fc.assert(
       fc.property(latencies, unit, unit, unit, (latency, a, b, second) => {
         const sample = sampler(latency);
         const less = sample(Math.min(a, b), second);
@@ -201,8 +201,8 @@ describe("every latency", () => {
     );
   });
 
-  it("is data: after a round trip through JSON it is valid and gives the same draws", () => {
-    fc.assert(
+  it("is data: after a round trip through JSON it is valid and gives the same draws", async () => {
+    await fc.assert(
       fc.property(latencies, unit, unit, (latency, first, second) => {
         const carried = JSON.parse(JSON.stringify(latency)) as Latency;
         checkLatency(carried, "links.latency");

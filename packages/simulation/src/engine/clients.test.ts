@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   asynchronous,
@@ -42,8 +42,8 @@ const run = (options: Partial<SimulateOptions>) =>
   simulate(register, { nodes: 3, model, until: { timeMs: 60_000 }, ...options });
 
 describe("clients", () => {
-  it("C1 every operation begins once and ends at most once, as ok, fail or info", () => {
-    fc.assert(
+  it("C1 every operation begins once and ends at most once, as ok, fail or info", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.boolean(), fc.nat({ max: 3 }), (seed, isLossy, retries) => {
         const common = { clients: 3, operations: 12, mix, timeoutMs: 30, retries };
         const workload =

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue, kinds } from "./event-queue.ts";
 
@@ -15,8 +15,8 @@ const inOrder = (a: Pending, b: Pending) =>
   a.time - b.time || a.target - b.target || a.source - b.source || a.index - b.index;
 
 describe("EventQueue", () => {
-  it("pops by time, then target, source and index", () => {
-    fc.assert(
+  it("pops by time, then target, source and index", async () => {
+    await fc.assert(
       fc.property(fc.array(pending, { maxLength: 400 }), (list) => {
         const queue = new EventQueue();
         for (const { time, target, source, index } of list)
@@ -27,8 +27,8 @@ describe("EventQueue", () => {
     );
   });
 
-  it("stays in order while pushes and pops alternate, and keeps each payload with its event", () => {
-    fc.assert(
+  it("stays in order while pushes and pops alternate, and keeps each payload with its event", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(pending, { freq: 2 }), { maxLength: 500 }), (commands) => {
         const queue = new EventQueue();
         const model: (Pending & { payload: number })[] = [];

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   asynchronous,
@@ -67,9 +67,9 @@ const sorted = (numbers: readonly number[]) => numbers.toSorted((a, b) => a - b)
 const numRuns = deep(40, 400);
 
 describe("links", () => {
-  it("L1 reliable links deliver every message once, in any order", () => {
+  it("L1 reliable links deliver every message once, in any order", async () => {
     const orders = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const got = received(run({ seed }));
         expect(sorted(got)).toEqual(all);
@@ -82,8 +82,8 @@ describe("links", () => {
     covered({ seeds: numRuns });
   });
 
-  it("L2 FIFO links keep the order", () => {
-    fc.assert(
+  it("L2 FIFO links keep the order", async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         expect(received(run({ seed, links: links({ fifo: true }) }))).toEqual(all);
       }),
@@ -92,8 +92,8 @@ describe("links", () => {
     covered({ seeds: numRuns });
   });
 
-  it("L3 duplicating links deliver some messages twice, and FIFO links keep the order of the first copies", () => {
-    fc.assert(
+  it("L3 duplicating links deliver some messages twice, and FIFO links keep the order of the first copies", async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const got = received(run({ seed, links: links({ duplication: 0.5, fifo: true }) }));
         expect([...new Set(got)]).toEqual(all);

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   asynchronous,
@@ -84,8 +84,8 @@ describe("simulate", () => {
     `);
   });
 
-  it.each(timings)("gives the same run for the same seed: $kind", (timing) => {
-    fc.assert(
+  it.each(timings)("gives the same run for the same seed: $kind", async (timing) => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const options = {
           nodes: 4,
@@ -110,8 +110,8 @@ describe("simulate", () => {
     covered({ seeds: 200 });
   });
 
-  it("delivers every message of a reliable network if the run is not cut off", () => {
-    fc.assert(
+  it("delivers every message of a reliable network if the run is not cut off", async () => {
+    await fc.assert(
       fc.property(seeds, fc.constantFrom(...timings), (seed, timing) => {
         const quiet = { ...toy, onTimer: { ...toy.onTimer, tick: ({ seen }: State) => [{ seen }] as const } };
         const { metrics } = simulate(quiet, {
@@ -126,8 +126,8 @@ describe("simulate", () => {
     );
   });
 
-  it("delivers nothing to a crashed node, and fires none of its timers", () => {
-    fc.assert(
+  it("delivers nothing to a crashed node, and fires none of its timers", async () => {
+    await fc.assert(
       fc.property(seeds, fc.nat({ max: 90 }), fc.constantFrom(...timings), (seed, atMs, timing) => {
         const model = systemModel({ timing, failures: crashStop({ f: 1 }) });
         const { events } = executionOf(
@@ -147,8 +147,8 @@ describe("simulate", () => {
       partiallySynchronous({ gstMs: 50, deltaMs: 8 }),
       (sentAt: number) => Math.max(50_000 - sentAt, 0) + 8_000,
     ],
-  ] as const)("keeps the bound of the model: %o", (timing, longest) => {
-    fc.assert(
+  ] as const)("keeps the bound of the model: %o", async (timing, longest) => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const { envelopes } = executionOf(
           simulate(toy, { nodes: 4, model: systemModel({ timing }), seed, until }),
@@ -202,8 +202,8 @@ describe("simulate", () => {
     expect(firstOf(7)).toEqual(firstOf(3));
   });
 
-  it("keeps the same metrics and violations without a trace", () => {
-    fc.assert(
+  it("keeps the same metrics and violations without a trace", async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const options = {
           nodes: 3,

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   asynchronous,
@@ -61,8 +61,8 @@ function readings(clocks: Clocks, seed: number, faults: Parameters<typeof skew>[
 }
 
 const numRuns = deep(8, 200);
-const forSeeds = (check: (seed: number) => void) => {
-  fc.assert(
+const forSeeds = async (check: (seed: number) => void) => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       check(seed);
     }),
@@ -76,8 +76,8 @@ describe("clocks", () => {
     expect(readings(perfectClocks, 1).every(({ at, clock }) => at === clock)).toBe(true);
   });
 
-  it("K2 an offset is constant and within its bound", () => {
-    forSeeds((seed) => {
+  it("K2 an offset is constant and within its bound", async () => {
+    await forSeeds((seed) => {
       const offsets = new Set(
         readings(offsetClocks({ withinMs: 50 }), seed).map(({ at, clock }) =>
           Math.round((clock - at) * 1000),
@@ -88,8 +88,8 @@ describe("clocks", () => {
     });
   });
 
-  it("K3 drift is linear and bounded by rho; timers run on the node's own clock", () => {
-    forSeeds((seed) => {
+  it("K3 drift is linear and bounded by rho; timers run on the node's own clock", async () => {
+    await forSeeds((seed) => {
       const all = readings(drifting({ rho: 0.01 }), seed);
       for (const { at, clock } of all) expect(Math.abs(clock - at)).toBeLessThanOrEqual(0.01 * at + 0.002);
       for (const [i, { clock }] of all.entries())
@@ -97,18 +97,18 @@ describe("clocks", () => {
     });
   });
 
-  it("K4 stepping clocks are set to within their error, and may jump backward", () => {
+  it("K4 stepping clocks are set to within their error, and may jump backward", async () => {
     const jumps = (clocks: Clocks) =>
       readings(clocks, 3).filter(({ clock }, i, all) => i > 0 && clock < all[i - 1]!.clock).length;
     expect(jumps(stepping({ errorMs: 900, everyMs: 1_000 }))).toBeGreaterThan(0);
-    forSeeds((seed) => {
+    await forSeeds((seed) => {
       for (const { at, clock } of readings(ntp(), seed))
         expect(Math.abs(clock - at)).toBeLessThanOrEqual(10 + 64_000 * 50e-6 + 0.002);
     });
   });
 
-  it("K5 TrueTime's interval contains true time, and widens until the next poll", () => {
-    forSeeds((seed) => {
+  it("K5 TrueTime's interval contains true time, and widens until the next poll", async () => {
+    await forSeeds((seed) => {
       for (const { at, earliest, latest } of readings(trueTime(), seed)) {
         expect(earliest).toBeLessThanOrEqual(at);
         expect(latest).toBeGreaterThanOrEqual(at);
@@ -126,9 +126,9 @@ describe("clocks", () => {
     for (const at of moved) expect(Math.floor(at / 30_000)).toBe(1);
   });
 
-  it("K4 after a jump that the model allows, the clock is within its error bound", () => {
+  it("K4 after a jump that the model allows, the clock is within its error bound", async () => {
     const clocks = stepping({ errorMs: 10, everyMs: 30_000 });
-    forSeeds((seed) => {
+    await forSeeds((seed) => {
       for (const byMs of [-10, 10])
         for (const { at, clock } of readings(clocks, seed, [["A", { byMs, atMs: 31_000 }]]))
           expect(Math.abs(clock - at)).toBeLessThanOrEqual(10.001);
@@ -257,10 +257,10 @@ describe("rounds", () => {
     return run.worldAt(run.metrics.events - 1).nodes.reduce((sum, { state }) => sum + state!.slipped, 0);
   };
 
-  it("R1 of the safe length let no message arrive too late", () => {
+  it("R1 of the safe length let no message arrive too late", async () => {
     const skewMs = 2 * 0.001 * 20 * 11; // how far two clocks can drift apart in 20 rounds
     const safe = safeRoundMs({ deltaMs: 10, rho: 0.001, skewMs });
-    forSeeds((seed) => expect(slips(safe, seed)).toBe(0));
+    await forSeeds((seed) => expect(slips(safe, seed)).toBe(0));
   });
 
   it("R2 that are shorter than delta let some arrive too late", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toChromeTrace } from "./chrome-trace.ts";
 import { executions, small } from "./fixtures/executions.ts";
@@ -41,8 +41,8 @@ describe("a Chrome trace", () => {
     `);
   });
 
-  it("has an arrow for every message that arrived, from the slice of the sender's event to that of the receiver's", () => {
-    fc.assert(
+  it("has an arrow for every message that arrived, from the slice of the sender's event to that of the receiver's", async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         const entries = entriesOf(execution);
         const slices = entries.filter(({ ph }) => ph === "X");
@@ -63,8 +63,8 @@ describe("a Chrome trace", () => {
     );
   });
 
-  it("never lets slices of one node overlap, even within one microsecond", () => {
-    fc.assert(
+  it("never lets slices of one node overlap, even within one microsecond", async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         const slices = entriesOf(execution).filter(({ ph }) => ph === "X");
         const latest = new Map<number, number>();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../trace/history.ts";
 import { Mistake } from "../values/mistake.ts";
@@ -21,8 +21,8 @@ describe("a history as JSON", () => {
 `);
   });
 
-  it("reads back unchanged", () => {
-    fc.assert(
+  it("reads back unchanged", async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         expect(historyFromJson(historyToJson(history))).toEqual(history);
       }),
@@ -76,8 +76,8 @@ describe("a history as JSON", () => {
 });
 
 describe("checkHistory", () => {
-  it("accepts every valid history", () => {
-    fc.assert(fc.property(histories, (history) => checkHistory(history)));
+  it("accepts every valid history", async () => {
+    await fc.assert(fc.property(histories, (history) => checkHistory(history)));
   });
 
   const invoke: HistoryEvent = { kind: "invoke", ...write, at: 5 };

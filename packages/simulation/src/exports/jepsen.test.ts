@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -123,8 +123,8 @@ describe("Jepsen's EDN", () => {
     expect(() => toJepsenEdn(history, { key: "z" })).toThrowError('No operation has the key "z"');
   });
 
-  it("has processes that do one thing at a time and stop after an :info", () => {
-    fc.assert(
+  it("has processes that do one thing at a time and stop after an :info", async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const lines = toJepsenEdn(history).split("\n").slice(0, -1);
         expect(lines).toHaveLength(history.length);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readExecution } from "../trace/read-execution.ts";
 import { executions, small } from "./fixtures/executions.ts";
@@ -22,8 +22,8 @@ describe("a trace as JSON lines", () => {
     expect(lines).toHaveLength(1 + 3 + 3 + 10 + 4 + 1 + 1 + 1);
   });
 
-  it("reads back unchanged, whatever it contains", () => {
-    fc.assert(
+  it("reads back unchanged, whatever it contains", async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         const read = fromJsonLines(toJsonLines(execution));
         expect(read).toEqual(execution);

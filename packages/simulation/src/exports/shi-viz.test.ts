@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Execution } from "../trace/execution.ts";
 import { executions, small } from "./fixtures/executions.ts";
@@ -18,8 +18,8 @@ function happenedBefore({ events, envelopes }: Execution): (a: number, b: number
 }
 
 describe("vector clocks", () => {
-  it("order two events exactly if one happened before the other", () => {
-    fc.assert(
+  it("order two events exactly if one happened before the other", async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         const clocks = vectorClocks(execution);
         const isBefore = happenedBefore(execution);
@@ -61,9 +61,9 @@ describe("a log for ShiViz", () => {
     );
   });
 
-  it("matches ShiViz's default expression for any names of nodes and messages", () => {
+  it("matches ShiViz's default expression for any names of nodes and messages", async () => {
     const line = /(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g;
-    fc.assert(
+    await fc.assert(
       fc.property(executions, (execution) => {
         const found = [...toShiViz(execution).trim().matchAll(line)].map(({ groups }) => groups!);
         expect(found).toHaveLength(execution.events.length);

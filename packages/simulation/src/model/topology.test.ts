@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   adjacency,
@@ -120,8 +120,8 @@ describe("the arithmetic of flooding", () => {
     fc.constantFrom(complete, ring, line),
     fc.integer({ min: 1, max: 5 }).map((branching) => tree({ branching })),
   );
-  it("holds for every shape: 2E messages, or n - 1 fewer without echo", () => {
-    fc.assert(
+  it("holds for every shape: 2E messages, or n - 1 fewer without echo", async () => {
+    await fc.assert(
       fc.property(shape, fc.integer({ min: 1, max: 30 }), (topology, count) => {
         const neighbors = placed(topology, count);
         expect(messagesOfFlood(neighbors, true)).toBe(2 * edgeCount(neighbors));
@@ -145,8 +145,8 @@ describe("distances", () => {
     expect(eccentricity(neighborsIn(adjacency({ A: ["B"] }), ["A", "B"]), 0)).toBe(1);
   });
 
-  it("are symmetric, and each edge counts once, in shapes without direction", () => {
-    fc.assert(
+  it("are symmetric, and each edge counts once, in shapes without direction", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 6 }), fc.integer({ min: 1, max: 6 }), (rows, columns) => {
         const neighbors = placed(grid(rows, columns), rows * columns);
         neighbors.forEach((places, from) => {

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   asynchronous,
@@ -56,8 +56,8 @@ const numRuns = deep(40, 400);
 const seedAndPlace = fc.tuple(fc.nat(), fc.double({ min: 0, max: 0.999, noNaN: true }));
 
 describe("time travel", () => {
-  it("V1 a replay equals the run", () => {
-    fc.assert(
+  it("V1 a replay equals the run", async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const first = run(seed);
         expect(replay(first).fingerprint).toBe(first.fingerprint);
@@ -67,8 +67,8 @@ describe("time travel", () => {
     covered({ seeds: numRuns });
   });
 
-  it("V2 a fork without edits equals the run", () => {
-    fc.assert(
+  it("V2 a fork without edits equals the run", async () => {
+    await fc.assert(
       fc.property(seedAndPlace, ([seed, place]) => {
         const first = run(seed);
         expect(fork(first, { at: Math.floor(place * first.metrics.events), edits: [] }).fingerprint).toBe(
@@ -80,8 +80,8 @@ describe("time travel", () => {
     covered({ seeds: numRuns });
   });
 
-  it("V3 an edit changes nothing outside its causal future", () => {
-    fc.assert(
+  it("V3 an edit changes nothing outside its causal future", async () => {
+    await fc.assert(
       fc.property(seedAndPlace, ([seed, place]) => {
         const first = run(seed);
         const { trace, names } = first;

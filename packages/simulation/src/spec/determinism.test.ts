@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { constant, executionOf, fork, links, replay, type Run, systemModel } from "../index.ts";
 import { identities } from "../runs/compare.ts";
@@ -18,8 +18,8 @@ function storyOf(run: Run, nodes: readonly string[]): string[] {
 }
 
 describe("in any world", () => {
-  it("D2 adding nodes changes nothing for the others", () => {
-    fc.assert(
+  it("D2 adding nodes changes nothing for the others", async () => {
+    await fc.assert(
       fc.property(worlds(), fc.nat(3), fc.nat(3), ({ protocol, options }, before, after) => {
         const { workload: _, nodes, ...rest } = options;
         const more = [...range(before).map((i) => `X${i}`), ...nodes, ...range(after).map((i) => `Y${i}`)];
@@ -32,7 +32,7 @@ describe("in any world", () => {
     covered({ seeds: 2 * numRuns });
   });
 
-  it("D3 events at the same time happen in the order of target, source and index", () => {
+  it("D3 events at the same time happen in the order of target, source and index", async () => {
     let ties = 0;
     // Without busy nodes, pauses and crashes, the trace has the events in the order in which the queue returned them.
     const lockstep = models.map(({ storage, timing }) =>
@@ -42,7 +42,7 @@ describe("in any world", () => {
         links: links({ latency: constant({ ms: 1 }) }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(worlds(lockstep), ({ protocol, options }) => {
         const { events, envelopes } = executionOf(runOf({ protocol, options: { ...options, faults: [] } }));
         events.slice(1).forEach((second, i) => {
@@ -61,8 +61,8 @@ describe("in any world", () => {
     covered({ seeds: numRuns });
   });
 
-  it("D4 virtual time counts integer microseconds, and never runs backward", () => {
-    fc.assert(
+  it("D4 virtual time counts integer microseconds, and never runs backward", async () => {
+    await fc.assert(
       fc.property(worlds(), (world) => {
         const { events, envelopes, timers, endedAt } = executionOf(runOf(world));
         const times = events.map(({ at }) => at);
@@ -80,8 +80,8 @@ describe("in any world", () => {
     covered({ seeds: numRuns });
   });
 
-  it("V1 a replay equals the run", () => {
-    fc.assert(
+  it("V1 a replay equals the run", async () => {
+    await fc.assert(
       fc.property(worlds(), (world) => {
         const run = runOf(world);
         expect(replay(run).fingerprint).toBe(run.fingerprint);
@@ -91,9 +91,9 @@ describe("in any world", () => {
     covered({ seeds: 2 * numRuns });
   });
 
-  it("V2 a fork without edits equals the run, wherever it starts", () => {
+  it("V2 a fork without edits equals the run, wherever it starts", async () => {
     const at = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(worlds(), at, (world: RandomWorld, place) => {
         const run = runOf(world);
         const forked = fork(run, { at: Math.floor(place * run.metrics.events), edits: [] });

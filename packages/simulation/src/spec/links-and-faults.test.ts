@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Execution, executionOf, type Links, Mistake, type Run } from "../index.ts";
 import { systemModel, type SystemModel } from "../index.ts";
@@ -8,12 +8,12 @@ import { models, type RandomWorld, runOf, worlds } from "./fixtures/random-world
 const numRuns = deep(50, 1_200);
 
 /** Checks the runs of random worlds. `assertion` returns how many items it checked, so that an empty check fails. */
-function inRandomWorlds(
+async function inRandomWorlds(
   assertion: (execution: Execution, run: Run) => number,
   under?: fc.Arbitrary<SystemModel>,
-): void {
+): Promise<void> {
   let looked = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(worlds(under), (world) => {
       const run = runOf(world);
       looked += assertion(executionOf(run), run);
@@ -28,8 +28,8 @@ const withLinks = (change: Partial<Links>) =>
   models.map((model) => systemModel({ ...model, links: { ...model.links, ...change } }));
 
 describe("in any world", () => {
-  it("L2 FIFO links keep the order", () => {
-    inRandomWorlds(
+  it("L2 FIFO links keep the order", async () => {
+    await inRandomWorlds(
       ({ envelopes }) => {
         const latest = new Map<string, { arrivesAt: number; deliveredBy: number }>();
         const overtaking = envelopes.filter(({ from, to, arrivesAt, deliveredBy }) => {
@@ -47,8 +47,8 @@ describe("in any world", () => {
     );
   });
 
-  it("L9 a message sent at t arrives by max(t, GST) + delta, or within the fairness bound", () => {
-    inRandomWorlds(({ envelopes, events }, { options: { model } }) => {
+  it("L9 a message sent at t arrives by max(t, GST) + delta, or within the fairness bound", async () => {
+    await inRandomWorlds(({ envelopes, events }, { options: { model } }) => {
       const { timing } = model;
       const latest = (sentAt: number) => {
         if (timing.kind === "asynchronous") return sentAt + 1_000 * timing.fairMs;
@@ -66,9 +66,9 @@ describe("in any world", () => {
     });
   });
 
-  it("F10 a crashed node receives nothing, and no timer that was set before the crash fires", () => {
+  it("F10 a crashed node receives nothing, and no timer that was set before the crash fires", async () => {
     let crashes = 0;
-    inRandomWorlds(({ nodes, events, timers }) => {
+    await inRandomWorlds(({ nodes, events, timers }) => {
       const isDown = nodes.map(() => false);
       const life = nodes.map(() => 0);
       const impossible: number[] = [];
@@ -112,9 +112,9 @@ function runOrMistake(world: RandomWorld): Run | Mistake {
 }
 
 describe("a fault plan that was drawn for another model", () => {
-  it("F9 is refused with a message that names the assumption, or stays within the bound f", () => {
+  it("F9 is refused with a message that names the assumption, or stays within the bound f", async () => {
     const seen = { refused: 0, run: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(worlds(), models, (world, model) => {
         const { clocks } = world.options.model; // the protocol may read them
         const { workload: _, ...options } = world.options;

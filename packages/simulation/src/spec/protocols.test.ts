@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { crash, executionOf, Mistake, type SimulateOptions, simulate, type SystemModel } from "../index.ts";
 import { canonicalText } from "../values/canonical.ts";
@@ -13,8 +13,8 @@ function isFrozen(value: unknown): boolean {
 }
 
 describe("in any world", () => {
-  it("P1 states and messages are plain data, and states are frozen", () => {
-    fc.assert(
+  it("P1 states and messages are plain data, and states are frozen", async () => {
+    await fc.assert(
       fc.property(worlds(), (world) => {
         const { states, messages } = executionOf(runOf(world));
         for (const value of [...states, ...messages]) expect(JSON.parse(canonicalText(value))).toEqual(value);
@@ -25,9 +25,9 @@ describe("in any world", () => {
     covered({ seeds: numRuns });
   });
 
-  it("P3 a violation names the first event after which the property did not hold", () => {
+  it("P3 a violation names the first event after which the property did not hold", async () => {
     let violated = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(worlds(), (world) => {
         const run = runOf(world);
         const holds = (event: number) => {
@@ -66,8 +66,8 @@ const breakages: readonly ((options: SimulateOptions & { model: SystemModel }) =
 ];
 
 describe("options with one mistake", () => {
-  it("P2 are refused with one sentence before the run starts", () => {
-    fc.assert(
+  it("P2 are refused with one sentence before the run starts", async () => {
+    await fc.assert(
       fc.property(worlds(), fc.constantFrom(...breakages), ({ protocol, options }, broken) => {
         let steps = 0;
         const counting = {

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Fault, randomFaults, simulate, type SystemModel } from "../index.ts";
 import { models, worlds } from "./fixtures/random-worlds.ts";
@@ -40,9 +40,9 @@ const namesOf = (plan: readonly Fault[], kinds: readonly Fault["kind"][]) =>
   plan.flatMap((fault) => (kinds.includes(fault.kind) && "node" in fault ? [String(fault.node)] : []));
 
 describe("W4 a random plan", () => {
-  it("W4 contains only legal faults, for at most f nodes, and every legal kind occurs in some plan", () => {
+  it("W4 contains only legal faults, for at most f nodes, and every legal kind occurs in some plan", async () => {
     const seen = new Set<Fault["kind"]>();
-    fc.assert(
+    await fc.assert(
       fc.property(models, fc.nat(), fc.nat(12), (model, seed, count) => {
         const options = { seed, nodes, model, count, withinMs: 500 };
         const plan = randomFaults(options);
@@ -62,8 +62,8 @@ describe("W4 a random plan", () => {
     expect([...seen].sort()).toEqual(Object.keys(allowed).sort());
   });
 
-  it("W4 is accepted by every run under its model", () => {
-    fc.assert(
+  it("W4 is accepted by every run under its model", async () => {
+    await fc.assert(
       fc.property(worlds(), fc.nat(30), ({ protocol, options }, count) => {
         const { nodes, model, seed } = options;
         const faults = randomFaults({ nodes, model, seed, count, withinMs: 400 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Mistake } from "../values/mistake.ts";
 import { binOf, middleOfBin } from "./bins.ts";
@@ -19,8 +19,8 @@ const samples = fc.array(anyInteger, { maxLength: 60 });
 const someSamples = fc.array(anyInteger, { minLength: 1, maxLength: 60 });
 
 describe("bins", () => {
-  it("keep the order of the integers, and their middles are close to all their integers", () => {
-    fc.assert(
+  it("keep the order of the integers, and their middles are close to all their integers", async () => {
+    await fc.assert(
       fc.property(anyInteger, anyInteger, (a, b) => {
         if (a < b) expect(binOf(a)).toBeLessThanOrEqual(binOf(b));
         const middle = middleOfBin(binOf(a));
@@ -63,8 +63,8 @@ describe("a distribution", () => {
     ]);
   });
 
-  it("has every order statistic to within 0.8 %, and the extremes exactly", () => {
-    fc.assert(
+  it("has every order statistic to within 0.8 %, and the extremes exactly", async () => {
+    await fc.assert(
       fc.property(someSamples, (values) => {
         const distribution = of(values);
         const sorted = values.toSorted((a, b) => a - b);
@@ -84,8 +84,8 @@ describe("a distribution", () => {
     expect(quantile(of([1, 2, 3, 4]), 0.5)).toBe(2);
   });
 
-  it("does not depend on the grouping and order of the samples", () => {
-    fc.assert(
+  it("does not depend on the grouping and order of the samples", async () => {
+    await fc.assert(
       fc.property(samples, samples, samples, (a, b, c) => {
         const whole = of([...a, ...b, ...c]);
         const x = of(a);

@@ -1,5 +1,5 @@
 import { covered } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { exponential, sampler } from "../chance/latency.ts";
 import { draw, stream } from "../chance/random.ts";
@@ -36,11 +36,11 @@ describe("the interval of a share", () => {
     expect(shareInterval({ hits: 0, runs: 0 })).toEqual({ low: 0, high: 1 });
   });
 
-  it("contains the share, is symmetric, and narrows with more runs or less confidence", () => {
+  it("contains the share, is symmetric, and narrows with more runs or less confidence", async () => {
     const tally = fc
       .integer({ min: 1, max: 10_000 })
       .chain((runs) => fc.record({ runs: fc.constant(runs), hits: fc.nat(runs) }));
-    fc.assert(
+    await fc.assert(
       fc.property(tally, ({ hits, runs }) => {
         const { low, high } = shareInterval({ hits, runs });
         expect(low).toBeGreaterThanOrEqual(0);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Mistake } from "../values/mistake.ts";
 import { addRun, emptySummary, merge, type RunReport, type Summary } from "./summary.ts";
@@ -97,8 +97,8 @@ function splitAndMerged(runs: readonly RunReport[], cuts: readonly number[]): Su
 }
 
 describe("merging", () => {
-  it("gives the same summary for any division and any order", () => {
-    fc.assert(
+  it("gives the same summary for any division and any order", async () => {
+    await fc.assert(
       fc.property(sweeps, fc.array(fc.nat(), { maxLength: 6 }), (runs, cuts) => {
         const merged = splitAndMerged(runs, cuts);
         expect(merged).toEqual(summaryOf(runs));
@@ -108,8 +108,8 @@ describe("merging", () => {
     );
   });
 
-  it("is commutative and associative, and the empty summary changes nothing", () => {
-    fc.assert(
+  it("is commutative and associative, and the empty summary changes nothing", async () => {
+    await fc.assert(
       fc.property(sweeps, sweeps, sweeps, (...parts) => {
         const [a, b, c] = parts.map(summaryOf) as [Summary, Summary, Summary];
         expect(merge(a, b)).toEqual(merge(b, a));
@@ -119,8 +119,8 @@ describe("merging", () => {
     );
   });
 
-  it("works after a round trip through JSON", () => {
-    fc.assert(
+  it("works after a round trip through JSON", async () => {
+    await fc.assert(
       fc.property(sweeps, sweeps, (a, b) => {
         const here = summaryOf(a);
         const there = summaryFromJson(summaryToJson(summaryOf(b)));

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   asynchronous,
@@ -55,9 +55,9 @@ const measure = (run: { metrics: { delivered: number; endedAt: number } }) => ({
 });
 
 describe("sweep", () => {
-  it("W1 gives the same result however the range is divided", () => {
+  it("W1 gives the same result however the range is divided", async () => {
     const whole = sweep(ring, options, { from: 100, count: 60, measure });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.integer({ min: 1, max: 59 }), { maxLength: 5 }), (cuts) => {
         const edges = [0, ...cuts.toSorted((a, b) => a - b), 60];
         const parts = edges

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions, small } from "../exports/fixtures/executions.ts";
 import { runOf, worlds } from "../spec/fixtures/random-worlds.ts";
@@ -55,9 +55,9 @@ const begun = worlds().map((world) => executionOf(runOf(world), { limit: 50 }));
 const numRuns = deep(25, 600);
 
 /** Calls `assertion` for every pair of events of many runs. */
-function inAllPairs(assertion: (execution: Execution, a: number, b: number) => void): void {
+async function inAllPairs(assertion: (execution: Execution, a: number, b: number) => void): Promise<void> {
   let pairs = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(begun, (execution) => {
       execution.events.forEach((_, a) => {
         execution.events.forEach((_, b) => {
@@ -73,8 +73,8 @@ function inAllPairs(assertion: (execution: Execution, a: number, b: number) => v
 }
 
 describe("happens-before", () => {
-  it("H1 is a strict partial order", () => {
-    fc.assert(
+  it("H1 is a strict partial order", async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         const all = execution.events.map((_, event) => event);
         const before = all.map((a) => all.map((b) => happensBefore(execution, a, b)));
@@ -90,18 +90,18 @@ describe("happens-before", () => {
     );
   });
 
-  it("H2 agrees with vector clocks: an event is before another if its clock is less", () => {
+  it("H2 agrees with vector clocks: an event is before another if its clock is less", async () => {
     const known = new WeakMap<Execution, number[][]>();
-    inAllPairs((execution, a, b) => {
+    await inAllPairs((execution, a, b) => {
       const clocks = known.get(execution) ?? vectorClocks(execution);
       known.set(execution, clocks);
       if (happensBefore(execution, a, b) !== isLess(clocks[a]!, clocks[b]!)) expect([a, b]).toEqual([]);
     });
   });
 
-  it("H3 orders all events of one node", () => {
+  it("H3 orders all events of one node", async () => {
     let pairs = 0;
-    inAllPairs((execution, a, b) => {
+    await inAllPairs((execution, a, b) => {
       if (execution.events[a]!.node !== execution.events[b]!.node) return;
       pairs++;
       if (happensBefore(execution, a, b) !== a < b) expect([a, b]).toEqual([]);
@@ -109,9 +109,9 @@ describe("happens-before", () => {
     expect(pairs).toBeGreaterThan(20 * numRuns);
   });
 
-  it("H4 holds in neither direction exactly if two events are concurrent", () => {
+  it("H4 holds in neither direction exactly if two events are concurrent", async () => {
     let concurrent = 0;
-    inAllPairs((execution, a, b) => {
+    await inAllPairs((execution, a, b) => {
       const { past, future } = lightCone(execution, a);
       const isConcurrent = !past.has(b) && !future.has(b);
       const isOrdered = a === b || happensBefore(execution, a, b) || happensBefore(execution, b, a);
@@ -123,8 +123,8 @@ describe("happens-before", () => {
 });
 
 describe("the light cone of an event", () => {
-  it("H5 contains everything that happens before or after it", () => {
-    fc.assert(
+  it("H5 contains everything that happens before or after it", async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         const before = closure(execution);
         execution.events.forEach((_, event) => {
@@ -137,8 +137,8 @@ describe("the light cone of an event", () => {
     );
   });
 
-  it("has a past and a future that share only the event itself", () => {
-    fc.assert(
+  it("has a past and a future that share only the event itself", async () => {
+    await fc.assert(
       fc.property(executionsAndEvents, ({ execution, event }) => {
         const { past, future } = lightCone(execution, event);
         expect([...past].filter((other) => future.has(other))).toEqual([event]);

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   asynchronous,
@@ -52,8 +52,8 @@ const timings = [
 const numRuns = deep(50, 500);
 
 describe("executionOf", () => {
-  it("returns plain data that reads back unchanged, for any run", () => {
-    fc.assert(
+  it("returns plain data that reads back unchanged, for any run", async () => {
+    await fc.assert(
       fc.property(
         seeds,
         fc.constantFrom(...timings),

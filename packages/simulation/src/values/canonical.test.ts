@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { canonicalText, Digest, freezeValue } from "./canonical.ts";
 
@@ -27,17 +27,17 @@ const reordered = (value: unknown): unknown => {
 };
 
 describe("canonicalText", () => {
-  it("is the same for values that differ only in the order of keys", () => {
-    fc.assert(
+  it("is the same for values that differ only in the order of keys", async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         expect(canonicalText(reordered(value))).toBe(canonicalText(value));
       }),
     );
   });
 
-  it("is complete: it reads back as the same value", () => {
+  it("is complete: it reads back as the same value", async () => {
     const withoutNegativeZero = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
-    fc.assert(
+    await fc.assert(
       fc.property(plain, (value) => {
         expect(JSON.parse(canonicalText(value))).toEqual(withoutNegativeZero(value));
       }),

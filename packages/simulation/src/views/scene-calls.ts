@@ -1,5 +1,4 @@
 /** Finds the events of the clients' operations. */
-import { groupBy } from "@lightcone/base";
 import type { NodeId } from "../protocol/protocol.ts";
 import type { Execution, Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -41,7 +40,7 @@ export function callsIn(execution: Execution, history: readonly HistoryEvent[]):
 
 /** Returns a function that finds the event at which a client's operation ended. */
 export function eventFinder({ events, envelopes, messages, nodes }: Execution) {
-  const byTime = groupBy([...events.keys()], (event) => events[event]!.at);
+  const byTime = Map.groupBy([...events.keys()], (event) => events[event]!.at);
   return ({ client, id, at }: HistoryEvent): number | undefined => {
     const then = byTime.get(at)?.filter((event) => nodes[events[event]!.node] === client) ?? [];
     const hasId = (event: number) => {

@@ -55,7 +55,7 @@ beforeAll(async () => {
   );
   const compilerOptions = {
     target: 99,
-    lib: ["lib.es2023.d.ts"],
+    lib: ["lib.es2025.d.ts"],
     module: 99,
     moduleResolution: bundlerResolution,
     allowImportingTsExtensions: true,

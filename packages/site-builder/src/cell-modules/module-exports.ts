@@ -22,7 +22,7 @@ export function programOf(
     target: ts.ScriptTarget.ESNext,
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
-    lib: ["lib.es2023.d.ts"],
+    lib: ["lib.es2025.d.ts"],
     types: [],
     strict: true,
     noEmit: true,

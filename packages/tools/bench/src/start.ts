@@ -32,7 +32,7 @@ async function timeStart(copy: string): Promise<Times> {
     NX_WORKSPACE_DATA_DIRECTORY: join(copy, ".nx/data"),
   };
   const startMs = performance.now();
-  const server = spawn(process.execPath, ["--import", "tsx/esm", "apps/site/tasks/start.ts"], {
+  const server = spawn(process.execPath, ["apps/site/tasks/start.ts"], {
     cwd: copy,
     env,
     stdio: ["ignore", "pipe", "inherit"],

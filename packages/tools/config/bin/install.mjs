@@ -40,45 +40,17 @@ function packagesIn(path) {
   }
 }
 
-/** Exits if a dependency does not support this Node. Otherwise npm would fail halfway with EBADENGINE. */
+/** Exits if this Node is too old. Otherwise npm would fail halfway with EBADENGINE. */
 function checkNode() {
   const { engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-  if (accepts(engines.node, process.versions.node)) return;
+  const required = parseInt(engines.node.replace(">=", ""));
+  if (parseInt(process.versions.node) >= required) return;
   console.error(
-    `Lightcone runs on Node ${inWords(engines.node)}; this is ${process.versions.node} (${process.execPath}).\n` +
+    `Lightcone runs on Node ${required} or newer; this is ${process.versions.node} (${process.execPath}).\n` +
       "Install a current version, with `nvm install` in this folder or from https://nodejs.org.",
   );
   process.exit(1);
 }
-
-/**
- * Whether a range contains a version. The range has parts such as `^20.19.0` and `>=24.0.0`, joined by `||`.
- *
- * @param {string} range
- * @param {string} version
- */
-function accepts(range, version) {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  return range.split("||").some((part) => {
-    const [least = 0, least2 = 0] = part
-      .replace(/[^\d.]/g, "")
-      .split(".")
-      .map(Number);
-    const isNewer = major === least && minor >= least2;
-    return isNewer || (part.includes(">=") && major > least);
-  });
-}
-
-/** The range in words, such as "20 (from 20.19), 22 (from 22.13) and 24 or newer". @param {string} range */
-const inWords = (range) =>
-  range
-    .split("||")
-    .map((part) => {
-      const [major, minor] = part.replace(/[^\d.]/g, "").split(".");
-      return part.includes("^") ? `${major} (from ${major}.${minor})` : `${major} or newer`;
-    })
-    .join(", ")
-    .replace(/, ([^,]*)$/, " and $1");
 
 function install() {
   console.error("Installing the dependencies that package-lock.json names (npm ci) ...");

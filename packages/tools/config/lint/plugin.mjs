@@ -1,4 +1,4 @@
-// Our own rules for oxlint. They are JavaScript, because Node 20 cannot load TypeScript.
+// Our own rules for oxlint.
 import { boundaries } from "./boundaries.mjs";
 import { noSqueezedCode } from "./no-squeezed-code.mjs";
 

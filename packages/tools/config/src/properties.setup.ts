@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { deep } from "./covered.ts";
 
 // Every run tries the same cases, so that cached results stay valid and every machine finds the same failures. A deep run

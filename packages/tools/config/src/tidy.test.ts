@@ -38,6 +38,7 @@ describe("the workspace is tidy:", () => {
     ["names are kebab-case", rules.kebabProblems],
     ["no name is vague", rules.vagueProblems],
     ["no test is skipped or focused", rules.skippedProblems],
+    ["every test waits for its properties", rules.unawaitedProblems],
     ["no lint rule is switched off without a reason", rules.disabledProblems],
     ["no file contains a path of one machine", rules.machinePathProblems],
     ["protocols do not depend on their evidence", rules.evidenceProblems],
@@ -53,7 +54,7 @@ describe("the workspace is tidy:", () => {
     ["every path that a guide names exists", rules.sourcePathProblems],
     ["every command in the manual exists", (all) => rules.commandProblems(all, helpFor)],
     ["the numbers and lists in the manual are up to date", rules.countProblems],
-    [".nvmrc selects the newest Node that package.json names", rules.nodeProblems],
+    [".nvmrc selects the Node that package.json requires", rules.nodeProblems],
     ["the lockfile names no registry", rules.lockProblems],
   ])("%s", (_, problems) => expect(problems(files)).toEqual([]));
 });

@@ -7,7 +7,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { create, extract } from "tar";
+import { createSync, extractSync } from "tar";
 import { releasedManifest } from "./manifest.mjs";
 
 const {
@@ -34,12 +34,12 @@ if (existsSync(tarball)) {
 function repack(file, folder) {
   /** @type {string[]} */
   const paths = [];
-  extract({ file, cwd: folder, sync: true, onReadEntry: ({ path }) => void paths.push(path) });
+  extractSync({ file, cwd: folder, onEntry: ({ path }) => void paths.push(path) });
   const manifest = join(folder, "package/package.json");
   const { mtime } = statSync(manifest); // npm gives all files the same time, so that equal contents give equal tarballs
   writeFileSync(manifest, releasedManifest(readFileSync(manifest, "utf8")));
   paths.sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-  create({ file, cwd: folder, sync: true, portable: true, mtime, gzip: { level: 9 } }, paths);
+  createSync({ file, cwd: folder, portable: true, mtime, gzip: { level: 9 } }, paths);
 }
 
 /** A declaration comes next to its source, which has the same comments. @param {string} path */

@@ -62,7 +62,7 @@ export async function bundleExternals(folder) {
       minify: true,
       format,
       platform: "node",
-      target: "node20.19",
+      target: "node26",
       metafile: true,
       legalComments: "none", // `notices.txt` has all licenses
       logLevel: "warning",
@@ -91,7 +91,7 @@ export async function minifyChunks(folder) {
     const { code } = await transform(readFileSync(file), {
       minify: true,
       legalComments: "none",
-      target: "node20.19",
+      target: "node26",
     });
     writeFileSync(file, code);
   }

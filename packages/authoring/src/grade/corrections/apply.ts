@@ -1,5 +1,4 @@
 /** Applies the instructor's corrections to the marks. A row that does not name exactly one student changes nothing. */
-import { groupBy } from "@lightcone/base";
 import { didYouMean } from "@lightcone/mdx";
 import { sumPoints } from "@lightcone/cells/exercises";
 import { nameParts } from "../gradebook/layouts.ts";
@@ -22,7 +21,7 @@ export function applyCorrections(
 ): Corrected {
   const marks = [...given];
   const placesOf = finderOf(given);
-  const membersOf = groupBy([...given.keys()], (place) => given[place]!.group);
+  const membersOf = Map.groupBy([...given.keys()], (place) => given[place]!.group);
   const added = new Map<string, number>();
   const skipped: string[] = [];
 
@@ -105,7 +104,7 @@ const distinctName = (mark: Mark) =>
 /** Finds marks by an id or a file, or else by the words of a name in any order. */
 function finderOf(marks: readonly Mark[]): (name: string) => number[] {
   const indexBy = (keysOf: (mark: Mark) => readonly string[]) =>
-    groupBy(
+    Map.groupBy(
       marks.flatMap((mark, place) => [...new Set(keysOf(mark))].map((key) => ({ key, place }))),
       ({ key }) => key,
     );

@@ -1,5 +1,4 @@
 /** Judges students' variants of a drill again. It runs as a test, so the autograder needs nothing more. */
-import { groupBy } from "@lightcone/base";
 import { drillCell, drillRequest } from "@lightcone/diagrams/drill";
 import type { LessonDrill } from "@lightcone/mdx";
 import {
@@ -70,7 +69,7 @@ export async function judgeTries(
 }
 
 const batchesOf = (works: readonly Work[]): Work[][] =>
-  [...groupBy(works, ({ subject }) => subject).values()].flatMap((group) =>
+  [...Map.groupBy(works, ({ subject }) => subject).values()].flatMap((group) =>
     Array.from({ length: Math.ceil(group.length / studentsPerTest) }, (_, place) =>
       group.slice(place * studentsPerTest, (place + 1) * studentsPerTest),
     ),

@@ -1,5 +1,5 @@
 /** The results of drills in words. None of them gives a key away. */
-import { groupBy, inOneLanguage } from "@lightcone/base";
+import { inOneLanguage } from "@lightcone/base";
 import { countSolvedVariants, type DrillTerms } from "@lightcone/cells/exercises";
 import { inEnglish } from "../wording.ts";
 import { isUndecided, type JudgedTry } from "./judge-drill.ts";
@@ -24,7 +24,7 @@ export function tryLine(judged: JudgedTry, t = inEnglish): string {
 
 /** One sentence for each reason why today's key does not decide a variant. */
 export const doubtLines = (tries: readonly JudgedTry[] = [], t = inEnglish): string[] =>
-  [...groupBy(tries, chooseMessage)].flatMap(([doubt, group]) => {
+  [...Map.groupBy(tries, chooseMessage)].flatMap(([doubt, group]) => {
     const numbers = group.map(({ number }) => String(number));
     return doubt === undefined ? [] : t(doubt, { numbers, count: group.length });
   });

@@ -1,11 +1,5 @@
 /** The worked answers in feedback pages. The autograder must not import them, because it answers before the deadline. */
-import {
-  escapeHtml,
-  type feedbackMessages,
-  groupBy,
-  type Translation,
-  type Translator,
-} from "@lightcone/base";
+import { escapeHtml, type feedbackMessages, type Translation, type Translator } from "@lightcone/base";
 import {
   answerText,
   drillRequest,
@@ -47,7 +41,7 @@ export async function workedAnswers(
         : [],
     );
   const worked = new Map<JudgedTry, string>();
-  for (const [drill, group] of groupBy(wanted, (one) => one.drill)) {
+  for (const [drill, group] of Map.groupBy(wanted, (one) => one.drill)) {
     const results = await execute(
       group.map(({ each }) => drillRequest(drill, each.seed)),
       options,

@@ -1,5 +1,5 @@
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { escapeFormulas } from "../csv.ts";
 import { marksOf } from "../marks.ts";
@@ -268,10 +268,10 @@ test("a mark that Brightspace may cap is listed", () => {
   expect(Object.entries(lists)).toContainEqual([expect.stringContaining("Can Exceed"), ["bo, mark 11"]]);
 });
 
-test("each mark stays beside its student, whatever the other cells contain", () => {
+test("each mark stays beside its student, whatever the other cells contain", async () => {
   const text = fc.string({ unit: fc.constantFrom(...'a ,;\t"\n\ré=') });
   const header = ["Student", "ID", "Section", "HW (8)"];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 1 }), fc.constantFrom(...",;\t"), (names, delimiter) => {
       const rows = names.map((name, at) => [`"${name.replaceAll('"', '""')}"`, at + 1, "A", ""]);
       const book = readGradebook(Buffer.from([header, ...rows].map((row) => row.join(delimiter)).join("\n")));

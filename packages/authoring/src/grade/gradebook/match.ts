@@ -1,5 +1,4 @@
 /** Finds the row of each student in the gradebook, or the rows of a group. If a row is in doubt, nobody gets it. */
-import { groupBy } from "@lightcone/base";
 import { fullName, type Owner } from "../submissions/owners.ts";
 import type { Platform } from "../submissions/platforms.ts";
 import type { Enrolled, Gradebook } from "./gradebook.ts";
@@ -21,11 +20,11 @@ export type Matching = {
 };
 
 export function matchRows(book: Gradebook, owners: readonly Owner[]): Matching {
-  const byKey = groupBy(
+  const byKey = Map.groupBy(
     book.students.flatMap((student) => [...new Set(student.keys)].map((key) => ({ key, student }))),
     ({ key }) => key,
   );
-  const byGroup = groupBy(
+  const byGroup = Map.groupBy(
     book.students.flatMap((student) =>
       (student.groups ?? []).filter(Boolean).map((group) => ({ group, student })),
     ),
@@ -41,7 +40,7 @@ export function matchRows(book: Gradebook, owners: readonly Owner[]): Matching {
       groups: [...new Set(members.map(({ group }) => group))],
     };
   });
-  const claimed = groupBy(
+  const claimed = Map.groupBy(
     claims.flatMap(({ fitting }) => fitting),
     (row) => row,
   );

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openGradebook } from "../inputs.ts";
 import { hashOf } from "../ledger.ts";
@@ -212,7 +212,7 @@ describe.each(Object.keys(tables))("%s", (platform) => {
       writesComments: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 5 }), async (steps) => {
+      fc.property(fc.array(step, { minLength: 3, maxLength: 5 }), async (steps) => {
         const { cells, enter, round, marks } = openPlatform(platform, 3);
         for (const { points, tutors, writesComments } of steps) {
           tutors.forEach((mark, student) => mark === null || enter(student, mark));

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { correctionsIn } from "../corrections/read.ts";
 import { readGradebook } from "./gradebook.ts";
@@ -94,8 +94,8 @@ function expectReading(platform, texts, saved) {
 }
 
 describe.each(Object.keys(tables))("no cell decides how a table of %s is read", (platform) => {
-  test("however it is saved", () => {
-    fc.assert(
+  test("however it is saved", async () => {
+    await fc.assert(
       fc.property(fc.array(freeText, { minLength: 1 }), style, (texts, saved) =>
         expectReading(platform, texts, saved),
       ),
@@ -137,8 +137,8 @@ test.each([...",;\t"])("3,000 students may paste code into a worksheet with %j",
   expectReading("Moodle", texts, { delimiter });
 });
 
-test("no comment decides how the corrections are read", () => {
-  fc.assert(
+test("no comment decides how the corrections are read", async () => {
+  await fc.assert(
     fc.property(fc.array(freeText), style, (texts, saved) => {
       const rows = [
         ["comment", "assignment", "student", "points"],

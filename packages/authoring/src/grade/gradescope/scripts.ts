@@ -6,15 +6,13 @@ root="\${AUTOGRADER_ROOT:-/autograder}"
 export PATH="$root/node/bin:$PATH"
 `;
 
-const nodeVersion = "v24.24.0";
+const nodeVersion = "v26.15.1";
 
-/** A script that succeeds in 20.19, 22.14, 23.7 and later versions of their lines, and from 24 on. */
-const isSafeNode =
-  'const [major, minor] = process.versions.node.split(".").map(Number); process.exit(major >= 24 || minor >= { 20: 19, 22: 14, 23: 7 }[major] ? 0 : 1)';
+const isRecentNode = "process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)";
 
 const setup = `${start}
-# The zip contains everything except Node. Older versions lack a feature, or have a known hole in their permission model.
-has_node() { node -e '${isSafeNode}' 2>/dev/null; }
+# The zip contains everything except Node.
+has_node() { node -e '${isRecentNode}' 2>/dev/null; }
 
 if ! has_node; then
   command -v curl >/dev/null || { apt-get update && apt-get install -y curl ca-certificates; }

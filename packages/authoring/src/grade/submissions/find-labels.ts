@@ -1,5 +1,4 @@
 /** Finds the platform's label in each path. Students choose the rest of a path, so the outermost label counts. */
-import { groupBy } from "@lightcone/base";
 import { labelsOf, type Label } from "./platforms.ts";
 
 /** `folder` is empty or ends with a slash, and directly contains the file or folder with the label. */
@@ -11,10 +10,10 @@ export function findLabels(files: readonly string[], typedNames: ReadonlyMap<str
   const found = labelsIn("", files);
   // Ordinary names, such as `hw_2026_12_final.json`, also fit Canvas's pattern, so the other files must confirm it.
   const canvas = found.filter(({ platform }) => platform === "Canvas");
-  const isDownload = [...groupBy(canvas, ({ folder }) => folder)].some(
+  const isDownload = [...Map.groupBy(canvas, ({ folder }) => folder)].some(
     ([folder, labels]) => countOf(labels, "id") > 1 || withAnswers.every((file) => file.startsWith(folder)),
   );
-  const byId = [...groupBy(canvas, ({ id }) => id).values()];
+  const byId = [...Map.groupBy(canvas, ({ id }) => id).values()];
   const confirmed =
     isDownload && !isNamingRule(canvas, typedNames)
       ? byId.filter((labels) => countOf(labels, "name") === 1).flat()
@@ -28,7 +27,7 @@ export function findLabels(files: readonly string[], typedNames: ReadonlyMap<str
  */
 function isNamingRule(labels: readonly Labeled[], typedNames: ReadonlyMap<string, string>): boolean {
   const answered = labels.filter(({ file }) => typedNames.has(file));
-  const doubtful = [...groupBy(answered, ({ name, id }) => name || id)].flatMap(([word, group]) => {
+  const doubtful = [...Map.groupBy(answered, ({ name, id }) => name || id)].flatMap(([word, group]) => {
     const typed = group.map(({ file }) => typedNames.get(file)!);
     const isOwnName = typed.flatMap(wordsOf).some((part) => part.length > 2 && word.includes(part));
     return isOwnName || areOnePerson(typed) ? [] : group;
@@ -54,10 +53,10 @@ const countOf = (labels: readonly Label[], field: "id" | "name") =>
   new Set(labels.map((label) => label[field])).size;
 
 function labelsIn(folder: string, files: readonly string[]): Labeled[] {
-  const children = [...groupBy(files, (file) => file.slice(folder.length).split("/", 1)[0]!)].map(
+  const children = [...Map.groupBy(files, (file) => file.slice(folder.length).split("/", 1)[0]!)].map(
     ([name, inside]) => ({ path: folder + name, inside, labels: labelsOf(name) }),
   );
-  const votes = groupBy(
+  const votes = Map.groupBy(
     children.flatMap(({ labels }) => labels),
     ({ platform }) => platform,
   );

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fullName, ownersOf } from "./owners.ts";
 
@@ -114,7 +114,7 @@ test.each([
   expect(studentsIn(files)).toEqual(students);
 });
 
-test("neither an outer folder nor the name that a student gives a file changes its owner", () => {
+test("neither an outer folder nor the name that a student gives a file changes its owner", async () => {
   const platforms = [
     (id) => `li_${id}_77_`,
     (id) => `Li_${id}_assignsubmission_file/`,
@@ -136,7 +136,7 @@ test("neither an outer folder nor the name that a student gives a file changes i
     " - ",
     ...platforms.map((label) => label(2).replace("/", "_")),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...platforms),
       fc.constantFrom(...outers),

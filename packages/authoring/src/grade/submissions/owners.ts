@@ -1,5 +1,5 @@
 /** Decides whose each file is: by the platform's label, or else by its folder and the typed name. */
-import { groupBy, withoutReceiptName } from "@lightcone/base";
+import { withoutReceiptName } from "@lightcone/base";
 import { findLabels, type Labeled } from "./find-labels.ts";
 import type { Label } from "./platforms.ts";
 
@@ -102,7 +102,7 @@ function sharedFolders(files: readonly Clues[], outer: string): Set<string> {
     if (tidy(typed) !== "" || folders.length < 2) return [];
     return answered.map((task) => ({ place: submissionPathOf(path), task, folder: folders.join("/") }));
   });
-  const groups = [...groupBy(unnamed, ({ place, task }) => `${place}/${task}`).values()];
+  const groups = [...Map.groupBy(unnamed, ({ place, task }) => `${place}/${task}`).values()];
   const shared = groups.filter((group) => group.some(({ folder }) => folder !== group[0]!.folder));
   return new Set(shared.map(([first]) => first!.place));
 }
@@ -110,7 +110,7 @@ function sharedFolders(files: readonly Clues[], outer: string): Set<string> {
 /** Folders with several typed names. They may hold a section or the class, so they do not prove that two files have one owner. */
 function mixedFolders(files: readonly Clues[], outer: string): Set<string> {
   const named = files.filter(({ typed }) => tidy(typed) !== "");
-  const mixed = [...groupBy(named, ({ file }) => submissionPathOf(file.slice(outer.length)))].filter(
+  const mixed = [...Map.groupBy(named, ({ file }) => submissionPathOf(file.slice(outer.length)))].filter(
     ([, group]) => new Set(group.map(({ typed }) => tidy(typed))).size > 1,
   );
   return new Set(mixed.map(([place]) => place));
@@ -118,7 +118,7 @@ function mixedFolders(files: readonly Clues[], outer: string): Set<string> {
 
 /** The typed names under which several files answer the same exercise. */
 function repeatedNames(files: readonly Clues[]): Set<string> {
-  const repeated = [...groupBy(files, ({ typed }) => tidy(typed))].filter(([, group]) => {
+  const repeated = [...Map.groupBy(files, ({ typed }) => tidy(typed))].filter(([, group]) => {
     const tasks = group.flatMap(({ answered }) => answered);
     return new Set(tasks).size < tasks.length;
   });

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { tokenize } from "./tokens.ts";
 
 const code = fc.stringMatching(/^[\w\s"'`/*\\${}().=;<>-]*$/);
 
-test("the tokens of any text, joined, are the text", () => {
-  fc.assert(
+test("the tokens of any text, joined, are the text", async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(code, fc.string()),
       (text) =>

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { toyLibrary } from "../../../test/toy-library.ts";
 import { executeChain, type Host } from "../execute-chain.ts";
@@ -86,7 +86,7 @@ describe("a chain with divided work", () => {
     });
     const budget = fc.oneof(fc.constant(10_000), fc.nat(250));
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...sources), budget, division, async (cells, budget, division) => {
+      fc.property(fc.constantFrom(...sources), budget, division, async (cells, budget, division) => {
         const request = requestOf(cells, budget);
         expect((await byCrew(request, division)).result).toEqual(executeChain(request, host));
       }),

@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { inspect } from "./inspect.ts";
 import { limits } from "./limits.ts";
@@ -160,8 +160,8 @@ describe("for any value", () => {
     ),
   })).any;
 
-  test("inspect does not throw, respects its limit, and gives the same text twice", () => {
-    fc.assert(
+  test("inspect does not throw, respects its limit, and gives the same text twice", async () => {
+    await fc.assert(
       fc.property(recipe, (make) => {
         const text = inspect(make());
         expect(text.length).toBeLessThanOrEqual(longestInspection);
@@ -171,9 +171,9 @@ describe("for any value", () => {
     );
   });
 
-  test("the text of plain data evaluates to the same data", () => {
+  test("the text of plain data evaluates to the same data", async () => {
     const plain = fc.jsonValue({ maxDepth: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(plain, (value) => {
         const text = inspect(value);
         fc.pre(!text.includes("…"));

@@ -1,5 +1,5 @@
 import { createContext, runInContext } from "node:vm";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatResult, reportOf, runCells } from "../../../test/toy-library.ts";
 import { absentGlobals } from "./absent.ts";
@@ -71,8 +71,8 @@ describe("Math.random", () => {
     for (const count of buckets) expect(Math.abs(count - 1000)).toBeLessThan(150); // five standard deviations
   });
 
-  test("draws are from 0 to below 1 in steps of 2^-53", () => {
-    fc.assert(
+  test("draws are from 0 to below 1 in steps of 2^-53", async () => {
+    await fc.assert(
       fc.property(fc.double(), fc.string(), (seed, name) => {
         const draw = createRandom(seed, name)();
         expect(draw).toBeGreaterThanOrEqual(0);

@@ -9,7 +9,7 @@ import {
   reliable,
   systemModel,
 } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Exploration } from "../exploration.ts";
 import { explore } from "../explore.ts";
@@ -127,14 +127,14 @@ describe("E11 liveness on every fair run", () => {
     });
   });
 
-  it("agrees with a brute-force search for fair cycles on random graphs", () => {
+  it("agrees with a brute-force search for fair cycles on random graphs", async () => {
     const size = 5;
     const labels = ["a", "b", "c"];
     const edge = fc.tuple(fc.oneof(fc.nat({ max: size - 1 }), fc.constant(4)), fc.constantFrom(...labels));
     const graph = fc.array(fc.array(edge, { maxLength: 3 }), { minLength: size, maxLength: size });
     const numRuns = deep(100, 1_000);
     let broken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(graph, fc.subarray(labels), (edges, fairLabels) => {
         const system: TransitionSystem<number> = {
           initial: [0],

@@ -8,7 +8,7 @@ import {
   links,
   systemModel,
 } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explore } from "../explore.ts";
 import { raftElection, termsUpTo } from "../fixtures/raft-election.ts";
@@ -94,11 +94,11 @@ describe("EP1 several workers have the result of one", () => {
     expect([result.verdict.kind, isRepeated]).toEqual([kind, kind === "illegal"]);
   });
 
-  it("for random graphs with cycles, violations, liveness properties and limits", () => {
+  it("for random graphs with cycles, violations, liveness properties and limits", async () => {
     const graphs = fc.array(fc.array(fc.nat(299), { maxLength: 5 }), { minLength: 300, maxLength: 300 });
     const limits = fc.constantFrom({}, {}, {}, { depth: 6 }, { states: 150 });
     const kinds = new Set();
-    fc.assert(
+    await fc.assert(
       fc.property(graphs, fc.nat(900), limits, workers, paces, (edges, bad, limits, workers, pace) => {
         const system = {
           initial: [0, 1, 1, 2],
@@ -123,9 +123,9 @@ describe("EP1 several workers have the result of one", () => {
     ["lossy duplicating FIFO links", { links: links({ loss: 0, duplication: 0, fifo: true }) }],
     ["crash-stop", { failures: crashStop({ f: 1 }) }],
     ["crash-recovery with disks", { failures: crashRecovery({ f: 1 }), storage: durable() }],
-  ])("for random protocols with %s", (_, parts) => {
+  ])("for random protocols with %s", async (_, parts) => {
     let states = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), workers, paces, (seed, workers, pace) => {
         const protocol = randomProtocol(seed, { hasDisk: "storage" in parts });
         const options = {

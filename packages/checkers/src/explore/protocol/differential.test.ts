@@ -14,7 +14,7 @@ import {
   torn,
 } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explore } from "../explore.ts";
 import { naiveSearch } from "../fixtures/naive-search.ts";
@@ -79,10 +79,12 @@ function bothWays(protocol: RandomProtocol, nodes: number, model: SystemModel, i
 }
 
 /** Compares the two searches for random protocols. */
-function compareBothWays(explored: (seed: number, isSet: boolean) => ReturnType<typeof bothWays>): void {
+async function compareBothWays(
+  explored: (seed: number, isSet: boolean) => ReturnType<typeof bothWays>,
+): Promise<void> {
   let states = 0;
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), fc.boolean(), (seed, isSet) => {
       const both = explored(seed, isSet);
       if (!both) return; // more than the limit; there are enough other cases
@@ -99,10 +101,10 @@ function compareBothWays(explored: (seed: number, isSet: boolean) => ReturnType<
 }
 
 describe("E6 exploration finds the same worlds as a world-by-world search, with fewer handler calls", () => {
-  it.each(tried)("%s", (_, model) => {
+  it.each(tried)("%s", async (_, model) => {
     const mayReturn = model.failures.kind === "crashRecovery";
     const hasDisk = mayReturn && model.storage.kind !== "amnesic";
-    compareBothWays((seed, isSet) => {
+    await compareBothWays((seed, isSet) => {
       const protocol = randomProtocol(seed, { hasDisk, steps: mayReturn ? 1 : 2, mayChoose: !mayReturn });
       return bothWays(protocol, 2, model, isSet && !model.links.fifo);
     });
@@ -111,9 +113,9 @@ describe("E6 exploration finds the same worlds as a world-by-world search, with 
   it.each(Object.entries({ durable: durable(), torn: torn(), amnesic }))(
     "a node that writes the same again and again, %s",
     { tags: "deep" },
-    (_, storage) => {
+    async (_, storage) => {
       const model = modelWith({ failures: crashRecovery({ f: 1 }), storage });
-      compareBothWays((seed) => bothWays(randomWriter(seed), 1, model));
+      await compareBothWays((seed) => bothWays(randomWriter(seed), 1, model));
     },
   );
 

@@ -21,7 +21,7 @@ import {
   torn,
 } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explore } from "../explore.ts";
 import { floodSet } from "../fixtures/flood-set.ts";
@@ -96,14 +96,14 @@ const untried = (run: Run, tried: ReadonlySet<string>): string[] =>
   [...seenIn(run)].filter((world) => !tried.has(world));
 
 describe("E7 exploration has tried everything that the simulator does", () => {
-  it.each(Object.entries(cases))("%s", (_, { model, more }) => {
+  it.each(Object.entries(cases))("%s", async (_, { model, more }) => {
     const mayReturn = model.failures.kind === "crashRecovery";
     const hasDisk = mayReturn && model.storage.kind !== "amnesic";
     const bounds = mayReturn ? { crashes: 1 } : {};
     let explored = 0;
     let events = 0;
     let seeds = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const protocol = randomProtocol(seed, { steps: mayReturn ? 1 : 2, hasDisk });
         const tried = new Set<string>();
@@ -158,10 +158,10 @@ describe("E7 the same for clients, Byzantine nodes and rounds", () => {
     covered({ seeds: count, states: tried.size });
   });
 
-  it("a Byzantine node with its own handlers", () => {
+  it("a Byzantine node with its own handlers", async () => {
     const model = systemModel({ timing: asynchronous(), failures: byzantine({ f: 1 }) });
     let events = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const options = { nodes: 2, model, byzantine: { B: randomProtocol(seed + 1) } };
         const tried = new Set<string>();

@@ -1,5 +1,5 @@
 import { covered } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { IdentitySet } from "./identity-set.ts";
 import { RandomWords } from "./random-words.ts";
@@ -10,8 +10,8 @@ import { StateStore } from "./state-store.ts";
 const word = fc.oneof(fc.integer({ min: -2, max: 2 }), fc.integer());
 
 describe("tables of the explorer", () => {
-  it("an identity set is a set of pairs of words", () => {
-    fc.assert(
+  it("an identity set is a set of pairs of words", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(word, word), { maxLength: 400 }), (pairs) => {
         const ours = new IdentitySet();
         const theirs = new Set<string>();
@@ -39,10 +39,10 @@ describe("tables of the explorer", () => {
     covered({ states: count });
   });
 
-  it("the quick look-up reports only known identities as known", () => {
+  it("the quick look-up reports only known identities as known", async () => {
     const pairs = fc.array(fc.tuple(word, word), { maxLength: 60 });
     let removed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(pairs, pairs, (known, others) => {
         const set = new IdentitySet();
         for (const [low, high] of known) set.add(low, high);
@@ -65,9 +65,9 @@ describe("tables of the explorer", () => {
     }
   });
 
-  it("a record queue returns its records in order, and frees their memory", () => {
+  it("a record queue returns its records in order, and frees their memory", async () => {
     const size = fc.oneof(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 10_000 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.option(size, { freq: 2 }), { maxLength: 200, size: "max" }), (sizes) => {
         const ours = new RecordQueue();
         const theirs: number[] = [];
@@ -104,9 +104,9 @@ describe("tables of the explorer", () => {
     });
   });
 
-  it("a store returns its rows, in order and by place, across many chunks", { tags: "deep" }, () => {
+  it("a store returns its rows, in order and by place, across many chunks", { tags: "deep" }, async () => {
     const numbers = fc.oneof(fc.nat({ max: 200 }), fc.nat(), fc.integer());
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.array(numbers, { maxLength: 300 }), { minLength: 1, maxLength: 40 }),
         (rows) => {

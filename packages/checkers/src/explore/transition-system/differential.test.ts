@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explore } from "../explore.ts";
 import { naiveSearch } from "../fixtures/naive-search.ts";
@@ -46,10 +46,10 @@ const graphs = fc.record({
 const numRuns = deep(40, 1_500);
 
 describe("E2 exploration finds the same as a naive search", () => {
-  it("the same states, counts, depth and verdict on random systems", () => {
+  it("the same states, counts, depth and verdict on random systems", async () => {
     let illegal = 0;
     let states = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(graphs, fc.boolean(), (graph, isBounded) => {
         const system = systemOf(graph);
         const cut = JSON.stringify(dressed(graph.cut));
@@ -75,8 +75,8 @@ describe("E2 exploration finds the same as a naive search", () => {
     covered({ states });
   });
 
-  it("a counterexample is a path of the system that ends in a state violating the property", () => {
-    fc.assert(
+  it("a counterexample is a path of the system that ends in a state violating the property", async () => {
+    await fc.assert(
       fc.property(
         graphs,
         fc.constantFrom("breadth-first", "depth-first", "random-walk"),
@@ -94,9 +94,9 @@ describe("E2 exploration finds the same as a naive search", () => {
     );
   });
 
-  it("a random walk sees only existing states, and eventually all of them", { tags: "deep" }, () => {
+  it("a random walk sees only existing states, and eventually all of them", { tags: "deep" }, async () => {
     let small = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(graphs, (graph) => {
         const { always: _, ...system } = systemOf(graph);
         const all = explore(system);

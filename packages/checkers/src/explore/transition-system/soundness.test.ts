@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explore } from "../explore.ts";
 import type { TransitionSystem } from "./transition-system.ts";
@@ -82,7 +82,7 @@ describe("E27 a symmetry", () => {
     expect(explore(counters).checked).toMatch(/364 states.*symmetry of 3 individuals/);
   });
 
-  it("hides no single state that an invariant or next treats differently", { tags: "deep" }, () => {
+  it("hides no single state that an invariant or next treats differently", { tags: "deep" }, async () => {
     const passes = (change: Partial<typeof counters>) => {
       try {
         return explore({ ...counters, ...change }).verdict.kind === "ok";
@@ -92,7 +92,7 @@ describe("E27 a symmetry", () => {
       }
     };
     const count = fc.integer({ min: 7, max: 11 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(count, count, count), (odd) => {
         const isUsual = (state: number[]) => String(state) !== String(odd);
         const next = (state: number[]) => (isUsual(state) ? counters.next(state) : steps([99, 99, 99]));

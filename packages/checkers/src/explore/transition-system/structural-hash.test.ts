@@ -1,5 +1,5 @@
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { keyOf } from "../fixtures/naive-search.ts";
 import { SeenForms } from "./forms/seen-forms.ts";
@@ -17,9 +17,9 @@ const identity = (hash: StructuralHash, value: unknown): string => {
 };
 
 describe("E3 the identity of plain data", () => {
-  it("is equal for equal values regardless of key order, and different otherwise", () => {
+  it("is equal for equal values regardless of key order, and different otherwise", async () => {
     const hash = new StructuralHash();
-    fc.assert(
+    await fc.assert(
       fc.property(plain, plain, (a, b) => {
         expect(identity(hash, a)).toBe(identity(new StructuralHash(), JSON.parse(keyOf(a))));
         expect(identity(hash, a) === identity(hash, b)).toBe(keyOf(a) === keyOf(b));
@@ -28,9 +28,9 @@ describe("E3 the identity of plain data", () => {
     );
   });
 
-  it("does not depend on the value that others are compared with", () => {
+  it("does not depend on the value that others are compared with", async () => {
     const hash = new StructuralHash();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.constantFrom("a", "b", "c", "d"), plain), plain, (value, part) => {
         const alone = identity(new StructuralHash(), { ...value, a: part });
         hash.compareWith(value);
@@ -42,10 +42,10 @@ describe("E3 the identity of plain data", () => {
     );
   });
 
-  it("does not depend on remembered lists, whatever is inserted, removed or replaced", () => {
+  it("does not depend on remembered lists, whatever is inserted, removed or replaced", async () => {
     const hash = new StructuralHash();
     const list = fc.array(fc.constantFrom<unknown>(0, 1, "a", "b", null, [1], { a: 1 }), { maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(list, list, (before, after) => {
         for (const [one, other] of [
           [before, after],
@@ -61,13 +61,13 @@ describe("E3 the identity of plain data", () => {
     );
   });
 
-  it("agrees with a new hash and with JSON on values that share parts at any depth", () => {
+  it("agrees with a new hash and with JSON on values that share parts at any depth", async () => {
     const recipe = fc.tuple(
       fc.constantFrom("list", "record"),
       fc.array(fc.tuple(fc.constantFrom("a", "b", "c", ""), fc.nat(30)), { maxLength: 3 }),
       fc.boolean(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(recipe, { minLength: 10, maxLength: 20 }), (recipes) => {
         const forms = new SeenForms();
         const expectedForms = new SeenForms();

@@ -1,4 +1,3 @@
-import { groupBy } from "@lightcone/base";
 import type { Tested } from "../judgment.ts";
 import { withoutObservations } from "../observations.ts";
 import { linearizability } from "./coverage.ts";
@@ -17,7 +16,7 @@ type PassedScenario = Demands & { readonly tested: Tested | undefined };
  * `eventually` property needs, if another one of the same protocol decides what it leaves open.
  */
 export const findNeverDecided = (scenarios: readonly PassedScenario[]): string[] =>
-  [...groupBy(scenarios, ({ protocol }) => protocol).values()].flatMap(findGaps);
+  [...Map.groupBy(scenarios, ({ protocol }) => protocol).values()].flatMap(findGaps);
 
 function findGaps(scenarios: readonly PassedScenario[]): string[] {
   const isNeverDecided = (name: string) => scenarios.every(({ tested }) => tested?.undecided.includes(name));

@@ -1,7 +1,7 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { casRegister, checkLinearizability, counter, mutex } from "@lightcone/histories";
 import type { HistoryEvent, Value } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { randomHistories, type Shape } from "@lightcone/histories/random-histories";
 import { anomaliesIn } from "./anomalies.ts";
@@ -256,10 +256,10 @@ const shapes: readonly Shape[] = [
 ];
 const numRuns = deep(200, 5_000);
 
-it("A6 a history with an anomaly is not linearizable", () => {
+it("A6 a history with an anomaly is not linearizable", async () => {
   const seen = new Map<AnomalyName, number>();
   for (const shape of shapes)
-    fc.assert(
+    await fc.assert(
       fc.property(randomHistories(shape), (history) => {
         const found = anomaliesIn(history);
         for (const { name } of found) seen.set(name, (seen.get(name) ?? 0) + 1);

@@ -12,7 +12,7 @@ import {
 } from "@lightcone/histories";
 import { explains, inTime } from "@lightcone/histories/brute-force";
 import { randomHistories } from "@lightcone/histories/random-histories";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { anomaliesIn } from "./anomalies.ts";
 import { appendAnomaly } from "./appends.ts";

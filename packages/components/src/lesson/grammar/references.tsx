@@ -1,6 +1,6 @@
 import { namesIn, workIn } from "@lightcone/mdx/work-in";
 import { type CitationForm, citationParts } from "@lightcone/mdx/citation-text";
-import { escapeId, groupBy, textMessages } from "@lightcone/base";
+import { escapeId, textMessages } from "@lightcone/base";
 import type { Work } from "@lightcone/mdx";
 import type { ReactNode } from "react";
 import { Label } from "../../ui/label.tsx";
@@ -47,7 +47,7 @@ export function References({
 }: Translated & { readonly works: readonly Work[]; readonly anchor?: string | undefined }) {
   return (
     <ul className="lc-references" id={anchor} dir="auto">
-      {[...groupBy(works, ({ by, when }) => `${when} ${by}`).values()].map((same) => {
+      {[...Map.groupBy(works, ({ by, when }) => `${when} ${by}`).values()].map((same) => {
         const work = same.find(({ link }) => link !== null) ?? same[0]!;
         const others = same.filter((each) => each !== work);
         return (

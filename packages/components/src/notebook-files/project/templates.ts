@@ -22,7 +22,7 @@ export const manifestFile = (slug: string, dependencies: Readonly<Record<string,
     private: true,
     type: "module",
     scripts,
-    engines: { node: ">=20.19" },
+    engines: { node: ">=26" },
     devDependencies: { tsx: "^4.23.0", typescript },
     ...(Object.keys(dependencies).length > 0 && { ...bundled, dependencies }),
   });
@@ -33,8 +33,8 @@ export const rootPath = "lightcone/root/index.ts";
 /** `paths` maps our package names to their sources in the project, for tsx and the compiler. */
 export const tsconfigFile = json({
   compilerOptions: {
-    target: "ES2023",
-    lib: ["ES2023"],
+    target: "ES2025",
+    lib: ["ES2025"],
     types: [],
     module: "ESNext",
     moduleResolution: "bundler",
@@ -150,7 +150,7 @@ This project contains a ${kind}: the code of its cells, with your changes, and t
     npm start        # runs all cells in order
     npm run check    # checks all types
 
-You need Node 20.19 or later. \`npm install\` downloads two tools, tsx and TypeScript; nothing else is needed. To run the
+You need Node 26 or later. \`npm install\` downloads two tools, tsx and TypeScript; nothing else is needed. To run the
 cells without installing, use \`npx tsx main.ts\`.
 
 | path              | content                                                  |

@@ -1,5 +1,5 @@
 import type { Block } from "@lightcone/mdx/notebook";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createDraftStore } from "./draft-store.ts";
 import { contentOf, newCode, newInput } from "./draft.ts";
@@ -8,9 +8,9 @@ const text = (source): Block => ({ kind: "text", source });
 const open = (...sources) => createDraftStore(contentOf({ title: "Notes", blocks: sources.map(text) }));
 const sourcesOf = (draft) => draft.blocks().map(({ source }) => source);
 
-test("undo and redo pass through every earlier order of the cells", () => {
+test("undo and redo pass through every earlier order of the cells", async () => {
   const step = fc.tuple(fc.constantFrom("add", "delete", "move"), fc.nat(), fc.nat());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       const draft = open("a", "b");
       const seen = [sourcesOf(draft)];

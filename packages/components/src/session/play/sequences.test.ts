@@ -1,7 +1,7 @@
 /** Whatever a reader does, and however late the answers come, a play shows the right run and gives the right credit. */
 import { covered, deep } from "@lightcone/config/covered";
 import { forkQuestion, onNode, readForkAnswer } from "@lightcone/diagrams/executions";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { courier, gameCells } from "../../../test/examples/games.ts";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
@@ -134,7 +134,7 @@ test.each([
   ["twins", "notebook"],
 ])("the play of “%s” in a %s stays consistent", async (cell, kind) => {
   await fc.assert(
-    fc.asyncProperty(sequence, async (chosen) => {
+    fc.property(sequence, async (chosen) => {
       const storage = kind === "lesson" ? { browser: fakeBrowser() } : { faults: savedFaults() };
       const visit = { cell, storage, reader: { hasMoved: false }, page: await openPlay(cell, storage) };
       for (const [name, number] of [...chosen, ["wait"]]) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { choose, discard, edit, reconcile, save } from "./cell-steps.ts";
 import { isOutdated, rivals, setAside, untouched, type CellWork } from "./cell-work.ts";
@@ -125,8 +125,8 @@ const doing = fc.oneof(
   ),
 );
 
-test("no decision loses a text, and the store matches the cell's state", () => {
-  fc.assert(
+test("no decision loses a text, and the store matches the cell's state", async () => {
+  await fc.assert(
     fc.property(fc.array(doing), text, (doings, decided) => {
       let work: CellWork = fresh;
       let kept: readonly Version[] = [];

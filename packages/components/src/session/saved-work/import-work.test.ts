@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { importChanges, planImport } from "./import-work.ts";
 import { apply, noWork, type Answer, type Done, type Version, type Work } from "./work.ts";
@@ -121,8 +121,8 @@ const edit = fc
   })
   .map((fields) => version("", fields));
 
-test("every decision keeps all texts of both sides and shows at most one in each cell", () => {
-  fc.assert(
+test("every decision keeps all texts of both sides and shows at most one in each cell", async () => {
+  await fc.assert(
     fc.property(fc.array(edit), fc.array(edit), fc.array(fc.nat(1)), (mine, theirs, followed) => {
       const { after } = plan({ edits: mine }, { edits: theirs });
       const { edits } = after(...followed);

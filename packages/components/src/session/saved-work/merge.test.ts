@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { diff, merge, mergedText, type Part } from "./merge.ts";
 
@@ -19,8 +19,8 @@ const mineIn = (parts: readonly Part[]) =>
     .join("\n");
 
 describe("a difference", () => {
-  test("contains both texts", () => {
-    fc.assert(
+  test("contains both texts", async () => {
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         const lines = diff(before, after);
         const without = (sign: string) => lines.filter((line) => line.sign !== sign).map((line) => line.text);
@@ -37,8 +37,8 @@ describe("a difference", () => {
 });
 
 describe("a merge", () => {
-  test("with an unchanged text is the other text", () => {
-    fc.assert(
+  test("with an unchanged text is the other text", async () => {
+    await fc.assert(
       fc.property(text, text, (base, changed) => {
         for (const parts of [merge(base, changed, base), merge(base, base, changed)]) {
           expect(conflicts(parts)).toBe(0);
@@ -49,8 +49,8 @@ describe("a merge", () => {
     );
   });
 
-  test("of equal changes is that change", () => {
-    fc.assert(
+  test("of equal changes is that change", async () => {
+    await fc.assert(
       fc.property(text, text, (base, changed) => {
         expect(mergedText(merge(base, changed, changed), [])).toBe(changed);
       }),
@@ -58,8 +58,8 @@ describe("a merge", () => {
     );
   });
 
-  test("shows every line of the reader, and drops only those that the other text dropped", () => {
-    fc.assert(
+  test("shows every line of the reader, and drops only those that the other text dropped", async () => {
+    await fc.assert(
       fc.property(text, text, text, (base, mine, theirs) => {
         const parts = merge(base, mine, theirs);
         expect(mineIn(parts)).toBe(mine);
@@ -75,8 +75,8 @@ describe("a merge", () => {
     covered({ seeds: numRuns });
   });
 
-  test("is symmetric except for the names of the sides", () => {
-    fc.assert(
+  test("is symmetric except for the names of the sides", async () => {
+    await fc.assert(
       fc.property(text, text, text, (base, mine, theirs) => {
         const there = merge(base, mine, theirs);
         const back = merge(base, theirs, mine);

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { secondTryId } from "./second-try.ts";
 import { studentNameIn } from "./student-name.ts";
@@ -61,8 +61,8 @@ test("an export of release 5155bee8d keeps the second tries at quizzes", () => {
   expect(saved).toEqual({ even: [0], [secondTryId("even")]: [1], odd: [1], [secondTryId("odd")]: "skipped" });
 });
 
-test("a written file can be read, whatever its answers", () => {
-  fc.assert(
+test("a written file can be read, whatever its answers", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.string(), (answer, source) => {
       const all: Work = {
         ...noWork,

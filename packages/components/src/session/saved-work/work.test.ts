@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { apply, inverse, kinds, noWork, type Change, type Work } from "./work.ts";
 
@@ -27,8 +27,8 @@ const changes = fc.array(change, { maxLength: 12 });
 /** The same rows in a fixed order. */
 const sorted = (work: Work) => kinds.map((kind) => work[kind].map((each) => JSON.stringify(each)).sort());
 
-test("the inverse undoes changes", () => {
-  fc.assert(
+test("the inverse undoes changes", async () => {
+  await fc.assert(
     fc.property(changes, changes, (before, after) => {
       const work = apply(noWork, before);
       const back = apply(apply(work, after), inverse(work, after));

@@ -1,5 +1,5 @@
 /** Everything in a run that a sequence diagram could show, in the order of time. */
-import { groupBy, once } from "@lightcone/base";
+import { once } from "@lightcone/base";
 import type { ExecutionCut, StateView } from "@lightcone/simulation";
 import { linksOf } from "@lightcone/simulation/parts";
 import { spanOf } from "../../cluster/clock.ts";
@@ -57,7 +57,7 @@ export function beatsOf(staging: Staging): Beats {
   const { order, ranks } = layout.timetable;
   const { sent, byNode } = linksOf(execution);
   const { start } = spanOf(layout);
-  const elsewhere = groupBy(appearance?.views?.elsewhere ?? [], ([event]) => event);
+  const elsewhere = Map.groupBy(appearance?.views?.elsewhere ?? [], ([event]) => event);
   const isServer = new Set(servers);
   const factsOfServer = once((view: StateView) => factsIn(fields, view, staging));
   const factsOfClient = once((view: StateView) => factsIn(Object.keys(view).filter(isField), view, staging));

@@ -1,5 +1,5 @@
 /** The events that a sequence diagram names with a word on an actor's line. */
-import { groupBy, once } from "@lightcone/base";
+import { once } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { httpText, isIdleTimer, linksOf, resumedAtIn } from "@lightcone/simulation/parts";
 import { endOfPause } from "../../cluster/condition.ts";
@@ -32,7 +32,7 @@ export function markOf(staging: Staging, event: number, hasEffect: boolean): Mar
 /** A timer that fires more often is the routine of a protocol, such as its rounds. */
 const FEW_FIRINGS = 2;
 
-const firingsOf = once(({ events }: Execution) => groupBy(events, ({ timer = "" }) => timer));
+const firingsOf = once(({ events }: Execution) => Map.groupBy(events, ({ timer = "" }) => timer));
 
 function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | null {
   const { execution, servers, focus, t } = staging;

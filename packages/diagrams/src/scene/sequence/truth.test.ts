@@ -1,6 +1,6 @@
 /** What must hold for the sequence diagram of any run, also of one that fails a check. */
 import { deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { executionsAndEvents } from "../../../test/arbitrary.ts";
 import { floorOf, focusedOn, momentAt, stagingOf } from "../../scene.ts";
@@ -13,7 +13,7 @@ const cases = fc.record({
   width: fc.constantFrom(326, 576, 820),
 });
 
-function forAllDiagrams(check) {
+async function forAllDiagrams(check) {
   let arrows = 0;
   const property = fc.property(cases, ({ run: { execution, event }, fails, width }) => {
     const staging = fails ? focusedOn({ event }, stagingOf(execution)) : stagingOf(execution);
@@ -22,12 +22,12 @@ function forAllDiagrams(check) {
     arrows += diagram.arrows.length;
     check(staging, diagram, width);
   });
-  fc.assert(property, { numRuns: deep(60, 1_000) });
+  await fc.assert(property, { numRuns: deep(60, 1_000) });
   expect(arrows).toBeGreaterThan(50);
 }
 
-test("no text overlaps another or leaves the frame", () => {
-  forAllDiagrams((staging, { height }, width) => {
+test("no text overlaps another or leaves the frame", async () => {
+  await forAllDiagrams((staging, { height }, width) => {
     const floor = floorOf(
       staging,
       { width, height, isUpright: false, magnification: 1, isSequence: true },
@@ -43,8 +43,8 @@ test("no text overlaps another or leaves the frame", () => {
   });
 });
 
-test("each actor sends and receives in the order of the run, and no arrow points up", () => {
-  forAllDiagrams(({ execution, layout, focus }, { arrows }) => {
+test("each actor sends and receives in the order of the run, and no arrow points up", async () => {
+  await forAllDiagrams(({ execution, layout, focus }, { arrows }) => {
     const { ranks } = layout.timetable;
     // An event receives its message before it sends any.
     const ends = arrows.flatMap(({ arrow, from, to }) => {
@@ -70,8 +70,8 @@ test("each actor sends and receives in the order of the run, and no arrow points
   });
 });
 
-test("every message is drawn once, counted in a fold, or counted as left out", () => {
-  forAllDiagrams(({ execution, layout, focus }, { arrows, rows, omitted }) => {
+test("every message is drawn once, counted in a fold, or counted as left out", async () => {
+  await forAllDiagrams(({ execution, layout, focus }, { arrows, rows, omitted }) => {
     const { ranks } = layout.timetable;
     const sent = execution.envelopes.filter(
       ({ sentBy }) => focus === null || ranks[sentBy] <= ranks[focus.event],

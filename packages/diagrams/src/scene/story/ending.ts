@@ -1,5 +1,5 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
-import { groupBy, inOneLanguage, isolated } from "@lightcone/base";
+import { inOneLanguage, isolated } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { guestPatienceMs, noExceptions, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
@@ -193,7 +193,9 @@ function newValueWords(staging: Staging, before: Nodes): string {
 /** One sentence for each group of servers that did the same. */
 function changeWords(staging: Staging, before: Nodes, after: Nodes): string[] {
   const { t } = staging;
-  const groups = groupBy(changedServers(staging, before, after), ({ views }) => outcomeOf(staging, views, 1));
+  const groups = Map.groupBy(changedServers(staging, before, after), ({ views }) =>
+    outcomeOf(staging, views, 1),
+  );
   return [...groups.values()].map((group) => {
     const count = group.length;
     const names = group.map(({ name }) => name);

@@ -1,5 +1,4 @@
 /** The kinds of steps that a story is made of. */
-import { groupBy } from "@lightcone/base";
 import { type Appearance, linksOf } from "@lightcone/simulation/parts";
 import { type Instant, instantAfter, instantAt } from "../../cluster/clock.ts";
 import { viewAt } from "../../state/view-at.ts";
@@ -184,7 +183,9 @@ export function networkSteps(staging: Staging, only?: ReadonlySet<number>): Step
     );
   const isOneLink = ({ from, to }: (typeof cuts)[number]) => from.length === 1 && to.length === 1;
   // Links that one move cuts together are one step.
-  const together = groupBy(cuts, (cut) => (cut.both && isOneLink(cut) ? `${cut.since} ${cut.until}` : cut));
+  const together = Map.groupBy(cuts, (cut) =>
+    cut.both && isOneLink(cut) ? `${cut.since} ${cut.until}` : cut,
+  );
   const ofCuts = [...together.values()].flatMap((group) => {
     const { from, to, both, since, until } = group[0]!;
     if (group.length > 1) {

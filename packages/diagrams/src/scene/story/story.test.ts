@@ -1,5 +1,5 @@
 import { drop, executionOf, guided, scripted, simulate } from "@lightcone/simulation";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { executions } from "../../../test/arbitrary.ts";
 import { captionsOf, eager, model } from "../../../test/scenes.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { operationLines } from "../fixtures/operation-lines.ts";
 import { readHistory } from "../read-history.ts";
@@ -28,8 +28,8 @@ describe.each([",", ";", "\t", "|"])("H10 no cell decides how a table with %j is
   it.each([
     ["client f value start end", ""],
     ["who op arg t0 t1", "client=who,f=op,value=arg,start=t0,end=t1"],
-  ])("with the columns %s", (names, mapping) => {
-    fc.assert(
+  ])("with the columns %s", async (names, mapping) => {
+    await fc.assert(
       fc.property(title, fc.array(note, { minLength: 1 }), (name, notes) => {
         expect(operationLines(table(names, name, notes), { mapping })).toEqual(
           notes.map((_, i) => `c write(${i}) ${2 * i + 1}`),

@@ -1,5 +1,4 @@
 /** Facts are copied as JSON, which loses values such as NaN. That is a mistake only if something relies on the value. */
-import { groupBy } from "@lightcone/base";
 import { Mistake } from "../../values/mistake.ts";
 
 /** `path` begins with the name of the fact. */
@@ -13,7 +12,7 @@ export function withGuards(state: object, lost: readonly LostValue[] = []): obje
 
 function guarded(value: object, lost: readonly LostValue[], depth: number): object {
   const copy = Object.assign(Array.isArray(value) ? [] : {}, value) as Record<string, object>;
-  for (const [key, inside] of groupBy(lost, ({ path }) => path[depth]!)) {
+  for (const [key, inside] of Map.groupBy(lost, ({ path }) => path[depth]!)) {
     const { path, message } = inside[0]!;
     const refuse = () => {
       throw new Mistake(message);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions, small } from "../../exports/fixtures/executions.ts";
 import { readExecution } from "../read-execution.ts";
@@ -9,8 +9,8 @@ import { packExecution } from "./packed-execution.ts";
 const crossed = <Data>(data: Data): Data => JSON.parse(JSON.stringify(data)) as Data;
 
 describe("a packed execution", () => {
-  it("unpacks to the same execution", () => {
-    fc.assert(
+  it("unpacks to the same execution", async () => {
+    await fc.assert(
       fc.property(executions, (execution) => {
         expect(readExecution(crossed(packExecution(execution)))).toEqual(readExecution(execution));
       }),
@@ -49,7 +49,7 @@ describe("a packed execution", () => {
     for (const data of damaged) expect([data, readExecution(data)]).toEqual([data, null]);
   });
 
-  it("with arbitrary text in a column is read or refused, and never throws", () => {
+  it("with arbitrary text in a column is read or refused, and never throws", async () => {
     const packed = packExecution(small);
     const columns = [
       "kind",
@@ -62,7 +62,7 @@ describe("a packed execution", () => {
       "before",
       "after",
     ] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...columns),
         fc.string({ unit: "binary" }),
@@ -79,8 +79,8 @@ describe("a packed execution", () => {
 });
 
 describe("numbers as text", () => {
-  it("read back unchanged", () => {
-    fc.assert(
+  it("read back unchanged", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: -(2 ** 50), max: 2 ** 50 })), (numbers) => {
         expect([...readNumbers(writeNumbers(numbers), numbers.length)!]).toEqual(numbers.map((n) => n + 0));
       }),

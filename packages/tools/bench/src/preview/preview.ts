@@ -63,8 +63,7 @@ function inPlatformOf<Result>({ name, root }: Checkout, use: (copy: string) => P
     if (existsSync(stored)) await copyCompiled(stored, site);
     else {
       console.log(`Compiling the platform of ${name}. This takes a few minutes, once.\n`);
-      for (const task of ["compile", "cell-modules"])
-        await node(["--import", "tsx/esm", `tasks/${task}.ts`], site);
+      for (const task of ["compile", "cell-modules"]) await node([`tasks/${task}.ts`], site);
       await copyCompiled(site, `${stored}.partial`);
       await rename(`${stored}.partial`, stored);
     }

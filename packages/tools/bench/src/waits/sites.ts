@@ -35,7 +35,7 @@ async function buildEarlierSite({ name, root }: Checkout): Promise<string> {
   console.log(`Building the site of ${name}. This takes a few minutes, once.\n`);
   await inFreshCopy(root, async (copy) => {
     for (const task of ["compile", "cell-modules", "build"])
-      await node(["--import", "tsx/esm", `tasks/${task}.ts`], join(copy, "apps/site"));
+      await node([`tasks/${task}.ts`], join(copy, "apps/site"));
     await cp(join(copy, "apps/site/out"), `${site}.partial`, { recursive: true });
     await rename(`${site}.partial`, site);
   });

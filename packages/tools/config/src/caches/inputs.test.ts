@@ -29,7 +29,7 @@ const commandBuild = "apps/cli/build/build.mjs";
 const commandHash = "apps/cli/build/hash.mjs";
 
 const { cached, groups }: { cached: Task[]; groups: Record<string, string[]> } = JSON.parse(
-  node("--import", "tsx/esm", join(import.meta.dirname, "print-tasks.ts")),
+  node(join(import.meta.dirname, "print-tasks.ts")),
 );
 const taskNamed = (name: string) => cached.find(({ id }) => id === name)!;
 

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 
 let clone: string;
 
-const engines = { node: "^20.19.0 || ^22.13.0 || >=24.0.0" };
+const engines = { node: ">=26.0.0" };
 
 /** A clone with only the script, the manifest, a lockfile, and a fake npm that only writes its own lockfile. */
 beforeEach(() => {
@@ -94,27 +94,21 @@ test("fails if npm ci fails", { tags: "deep" }, () => {
   expect(install()).toMatchObject({ status: 1, stderr: expect.stringContaining("npm ci failed") });
 });
 
-test.each(["18.20.4", "20.18.3", "21.7.3", "22.12.0", "23.11.0"])(
+test.each(["20.19.0", "25.9.0"])(
   "rejects Node %s before it installs anything",
   { tags: "deep" },
   (version) => {
     const result = install({ node: pretend(version) });
     expect(result.status).toBe(1);
-    expect(result.stderr).toContain(
-      `Lightcone runs on Node 20 (from 20.19), 22 (from 22.13) and 24 or newer; this is ${version} `,
-    );
+    expect(result.stderr).toContain(`Lightcone runs on Node 26 or newer; this is ${version} `);
     expect(result.stdout).toBe("");
   },
 );
 
-test.each(["20.19.0", "20.20.2", "22.13.1", "24.0.0", "26.1.0"])(
-  "accepts Node %s",
-  { tags: "deep" },
-  (version) => {
-    installed();
-    expect(install({ node: pretend(version) })).toEqual(silent);
-  },
-);
+test.each(["26.0.0", "27.1.0"])("accepts Node %s", { tags: "deep" }, (version) => {
+  installed();
+  expect(install({ node: pretend(version) })).toEqual(silent);
+});
 
 /** Arguments that make Node report another version. */
 function pretend(version: string) {

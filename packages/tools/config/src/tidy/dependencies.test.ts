@@ -10,7 +10,7 @@ const json = (path: string, value: unknown) => ({ path, text: JSON.stringify(val
 test("reports a version other than the pinned one, with the reason for the pin", () => {
   const files = [json("packages/a/package.json", { dependencies: { typescript: "^7.0.0", nx: "23.3.0" } })];
   expect(pinProblems(files)).toEqual([
-    "packages/a/package.json: typescript ^7.0.0, but ^6\\.0\\.\\d+$ is pinned: 7 has no JavaScript API, which Nx and the editors need",
+    "packages/a/package.json: typescript ^7.0.0, but ^6\\.0\\.\\d+$ is pinned: 7 lacks the JavaScript API that Nx and the editors use",
     "packages/a/package.json: nx 23.3.0, but ^24\\.2\\.1$ is pinned: the test of the caches imports its internal modules",
   ]);
 });
@@ -27,26 +27,19 @@ test("reports two versions of one dependency, and a version of a workspace proje
 });
 
 test("reports an .nvmrc that differs from package.json", () => {
-  const files = [
-    json("package.json", { engines: { node: "^20.19.0 || >=24.0.0" } }),
-    { path: ".nvmrc", text: "20.19\n" },
-  ];
-  expect(nodeProblems(files)).toEqual([".nvmrc: should be 24, the newest Node that package.json names"]);
+  const files = [json("package.json", { engines: { node: ">=26.0.0" } }), { path: ".nvmrc", text: "24\n" }];
+  expect(nodeProblems(files)).toEqual([".nvmrc: should be 26, the Node that package.json requires"]);
 });
 
-test("package.json accepts exactly the Node versions that all dependencies accept", () => {
+test("all dependencies accept the oldest Node that package.json accepts", () => {
   const read = (path) => JSON.parse(readFileSync(join(root, path), "utf8"));
   const ranges = Object.entries(read("package-lock.json").packages)
     // One package is for 32-bit Windows, which has no newer Node; npm skips it elsewhere.
     .filter(([place, { engines }]) => place !== "" && engines?.node && !place.endsWith("win32-ia32"))
     .map(([, { engines }]) => engines.node);
-  const versions = [18, 19, 20, 21, 22, 23, 24, 25, 26].flatMap((major) =>
-    Array.from({ length: 25 }, (_, minor) => `${major}.${minor}.0`),
-  );
-  const accepted = versions.filter((version) => ranges.every((range) => semver.satisfies(version, range)));
-  const { node } = read("package.json").engines;
-  expect(versions.filter((version) => semver.satisfies(version, node))).toEqual(accepted);
-  expect(accepted.length).toBeGreaterThan(0);
+  const oldest = semver.minVersion(read("package.json").engines.node);
+  expect(ranges).not.toEqual([]);
+  expect(ranges.filter((range) => !semver.satisfies(oldest, range))).toEqual([]);
 });
 
 test("reports a lockfile that names a registry", () => {

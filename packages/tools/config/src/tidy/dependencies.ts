@@ -7,7 +7,7 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
   {
     name: /^typescript$/,
     version: /^6\.0\.\d+$/,
-    why: "7 has no JavaScript API, which Nx and the editors need",
+    why: "7 lacks the JavaScript API that Nx and the editors use",
   },
   {
     name: /^typescript-native$/,
@@ -18,24 +18,15 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
   { name: /^next$/, version: /^16\.5\.3$/, why: "tested with this React" },
   { name: /^(react|react-dom)$/, version: /^19\.3\.1$/, why: "tested with this Next" },
   { name: /^monaco-editor$/, version: /^0\.58\.0$/, why: "its module paths move between versions" },
-  { name: /^vitest$/, version: /^4\.1\.\d+$/, why: "5 needs Node 22" },
-  { name: /^puppeteer-core$/, version: /^24\./, why: "25 needs Node 22" },
-  { name: /^tar$/, version: /^7\./, why: "8 needs Node 22" },
-  { name: /^fast-check$/, version: /^4\./, why: "5 needs Node 22" },
-  { name: /^@axe-core\/playwright$/, version: /^~4\.13\./, why: "4.14 needs Node 22" },
-  { name: /^hono$/, version: /^4\./, why: "5 needs Node 22" },
-  { name: /^p-retry$/, version: /^7\./, why: "8 needs Node 22" },
-  { name: /^p-queue$/, version: /^9\./, why: "10 needs Node 22" },
-  { name: /^cockatiel$/, version: /^3\./, why: "4 needs Node 22" },
   {
     name: /^mermaid$/,
     version: /^11\./,
-    why: "12 needs Node 22, and 13 draws formulas in labels only with @mermaid-js/plugin-math, which npm cannot find",
+    why: "12 is 70% larger, and 13 needs a plugin for formulas in labels",
   },
-  { name: /^katex$/, version: /^0\.19\.12$/, why: "the root's package.json overrides it with this version" },
+  { name: /^katex$/, version: /^0\.19\.16$/, why: "the root's package.json overrides it with this version" },
   { name: /^zod$/, version: /^4\./, why: "the schemas are written for 4" },
-  { name: /^oxlint$/, version: /^1\.100\.0$/, why: "its API for plugins may change in any version" },
-  { name: /^@types\/node$/, version: /^\^20\./, why: "the types must match the oldest supported Node" },
+  { name: /^oxlint$/, version: /^1\.101\.0$/, why: "its API for plugins may change in any version" },
+  { name: /^@types\/node$/, version: /^\^26\./, why: "the types must match the oldest supported Node" },
 ];
 
 /** A pinned dependency has its pinned version. Each dependency has the same version in every project. */
@@ -59,13 +50,13 @@ export function pinProblems(files: readonly File[]): string[] {
   });
 }
 
-/** `.nvmrc` names the Node from which package.json accepts every version. Older ones work, but their support ends sooner. */
+/** `.nvmrc` names the Node that package.json requires. */
 export function nodeProblems(files: readonly File[]): string[] {
   const text = (path: string) => files.find((file) => file.path === path)?.text ?? "";
-  const newest = />=(\d+)/.exec(JSON.parse(text("package.json")).engines?.node ?? "")?.[1];
-  return text(".nvmrc").trim() === newest
+  const required = />=(\d+)/.exec(JSON.parse(text("package.json")).engines?.node ?? "")?.[1];
+  return text(".nvmrc").trim() === required
     ? []
-    : [`.nvmrc: should be ${newest}, the newest Node that package.json names`];
+    : [`.nvmrc: should be ${required}, the Node that package.json requires`];
 }
 
 /** The lockfile names no registry, so that each clone can use its own. */

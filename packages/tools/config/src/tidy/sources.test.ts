@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { disabledProblems, evidenceProblems, machinePathProblems, skippedProblems } from "./sources.ts";
+import {
+  disabledProblems,
+  evidenceProblems,
+  machinePathProblems,
+  skippedProblems,
+  unawaitedProblems,
+} from "./sources.ts";
 
 const file = (path: string, ...lines: string[]) => [{ path, text: `${lines.join("\n")}\n` }];
 
@@ -56,5 +62,12 @@ test("reports an import of evidence, even in an entry point", () => {
   expect(evidenceProblems(file("packages/protocols/src/raft/index.ts", text))).toHaveLength(1);
   expect(evidenceProblems(file("packages/protocols/src/raft/log.ts", text))).toEqual([
     "packages/protocols/src/raft/log.ts: imports evidence; move the code that it needs to src",
+  ]);
+});
+
+test("reports a property that nothing waits for", () => {
+  const lines = ["await fc.assert(a);", "fc.assert(b);", 'test("c", () =>', "  fc.assert(c));"];
+  expect(unawaitedProblems(file("a.test.ts", ...lines))).toEqual([
+    'a.test.ts:2: nothing waits for this property; write "await" before it',
   ]);
 });

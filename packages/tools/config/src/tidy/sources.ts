@@ -22,6 +22,14 @@ export function skippedProblems(files: readonly File[]): string[] {
   });
 }
 
+/** A test waits for its property. Otherwise it would pass before fast-check has tried a case. */
+export function unawaitedProblems(files: readonly File[]): string[] {
+  const suspects = files.filter(({ text }) => text.includes("fc.assert("));
+  return lines(suspects, /\.test\.tsx?$/)
+    .filter(({ line, above }) => /^\s*fc\.assert\(/.test(line) && !above.endsWith("=>"))
+    .map(({ where }) => `${where}: nothing waits for this property; write "await" before it`);
+}
+
 /** Each disabled lint rule has a reason. */
 export function disabledProblems(files: readonly File[]): string[] {
   const suspects = files.filter(({ text }) => text.includes("lint-disable"));

@@ -46,7 +46,7 @@ function configOf(folder) {
     module: "nodenext",
     strict: true,
     skipLibCheck: true,
-    lib: ["es2023"],
+    lib: ["es2025"],
     types: [],
   };
   const silent = { default: { logLevel: ExtractorLogLevel.None } };

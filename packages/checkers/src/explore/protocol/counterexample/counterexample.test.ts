@@ -16,7 +16,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Counterexample } from "../../exploration.ts";
 import { explore } from "../../explore.ts";
@@ -99,9 +99,9 @@ function requireOrder({ events, envelopes, timers, endedAt }: Execution): void {
 }
 
 describe("E20 a counterexample is an execution, and a story", () => {
-  it.each(Object.entries(cases))("%s", (_, [model, more = {}]) => {
+  it.each(Object.entries(cases))("%s", async (_, [model, more = {}]) => {
     let violations = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const counterexample = somewhereFar(seed, model, more);
         if (!counterexample) return; // the space has no state that far away

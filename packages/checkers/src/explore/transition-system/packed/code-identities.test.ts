@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Exploration, strategies } from "../../exploration.ts";
 import { explore } from "../../explore.ts";
@@ -37,9 +37,9 @@ function withoutCosts({ bytes: _, secondSearch: __, checked, ...rest }: Explorat
 }
 
 describe("E28 states with codes", () => {
-  it.each(strategies)("give the same results as states without, %s", (strategy) => {
+  it.each(strategies)("give the same results as states without, %s", async (strategy) => {
     let states = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(graphs, ({ codes, edges, bad, beyond }) => {
         const nodeOf = (state: Code) => codes.findIndex((code) => String(code) === String(state));
         const system: TransitionSystem<Code> = {

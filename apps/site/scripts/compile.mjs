@@ -1,3 +1,0 @@
-import "tsx/esm";
-
-await import("../tasks/compile.ts");
