@@ -21,7 +21,9 @@ it("D1 fingerprints in Node equal the recorded ones", async () => {
 it("D1 every protocol with an entry point has fingerprints", () => {
   const { exports } = JSON.parse(read("../package.json")) as { exports: Record<string, string> };
   expect(Object.keys(fingerprints), "write evidence/NAME/runs.ts, and run `npm run generate`").toEqual(
-    Object.keys(exports).filter((entryPoint) => exports[entryPoint]!.endsWith("/index.ts")),
+    Object.keys(exports).filter(
+      (entryPoint) => exports[entryPoint] === `./src/${entryPoint.slice(2)}/index.ts`,
+    ),
   );
   for (const runs of Object.values(fingerprints)) expect(Object.keys(runs)).not.toEqual([]);
 });

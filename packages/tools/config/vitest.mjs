@@ -1,9 +1,8 @@
 import { createRequire } from "node:module";
-import { dirname, join, relative, sep } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig, mergeConfig } from "vitest/config";
 import { hasGit } from "./bin/git.mjs";
-import { corePackages } from "./layers.mjs";
 import { testFiles, testProjects } from "./test-projects.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
@@ -13,7 +12,7 @@ const isDeep = Boolean(process.env["LIGHTCONE_DEEP"]);
 const target = process.env["NX_TASK_TARGET_TARGET"];
 
 /** The options of a whole run. */
-const ofRun = {
+export const ofRun = {
   reporters: ["default", here("./src/covered-reporter.ts")],
   slowTestThreshold: 10_000, // the reporter gives every slower test a line
   ...(target && {
@@ -86,11 +85,4 @@ const workspace = defineConfig({
   },
 });
 
-/** Vitest also finds the root's settings when it starts in a project. It then runs the tests below that folder. */
-function settingsIn(/** @type {string} */ folder) {
-  const [top, name = ""] = relative(here("../../.."), folder).split(sep);
-  if (top === "") return workspace;
-  return mergeConfig(corePackages.includes(name) ? computing : shared, { test: ofRun });
-}
-
-export default settingsIn(process.cwd());
+export default workspace;

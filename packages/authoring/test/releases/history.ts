@@ -1,7 +1,8 @@
 /** Reads the lessons of the releases from Git's history. */
 import { withReleasedFiles } from "@lightcone/config/releases";
 import { textsOf, type LessonIR } from "@lightcone/mdx";
-import { openCourseAt, type Loaded } from "../../src/course/load.ts";
+import type { Loaded } from "@lightcone/mdx/load";
+import { openCourseAt } from "../../src/course/load.ts";
 import { formatProblem } from "../../src/course/problem.ts";
 
 export function valueOf<Value>(loaded: Loaded<Value>): Value {

@@ -1,5 +1,6 @@
 import { deep } from "@lightcone/config/covered";
 import * as simulation from "@lightcone/simulation";
+import { packExecution } from "@lightcone/simulation/parts";
 import { expect, test } from "vitest";
 import { faultCode, type ForkEdit, layOut } from "../executions.ts";
 import { type Action, editFor, endingAt, keepsPast } from "./actions.ts";
@@ -8,7 +9,7 @@ import { sceneAt } from "./scene.ts";
 
 const { asynchronous, closedLoop, constant, crashRecovery, defineProtocol, effects, executionOf } =
   simulation;
-const { fork, heal, isolate, links, packExecution, readExecution, simulate, systemModel } = simulation;
+const { fork, heal, isolate, links, readExecution, simulate, systemModel } = simulation;
 
 const { broadcast, setTimer, cancelTimer, reply } = effects<{ type: "Beat" }, "beat" | "alone">();
 const beat = setTimer("beat", { afterMs: 20 });

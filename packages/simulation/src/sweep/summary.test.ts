@@ -110,8 +110,8 @@ describe("merging", () => {
 
   it("is commutative and associative, and the empty summary changes nothing", async () => {
     await fc.assert(
-      fc.property(sweeps, sweeps, sweeps, (...parts) => {
-        const [a, b, c] = parts.map(summaryOf) as [Summary, Summary, Summary];
+      fc.property(sweeps, sweeps, sweeps, (first, second, third) => {
+        const [a, b, c] = [first, second, third].map(summaryOf) as [Summary, Summary, Summary];
         expect(merge(a, b)).toEqual(merge(b, a));
         expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)));
         expect(merge(a, emptySummary)).toEqual(a);

@@ -129,11 +129,10 @@ test("a row that is not read may be short", () => {
   expect(readGradebook(table)).toMatchObject({ possible: 10, students: [{ cell: "7" }] });
 });
 
-test.each([...",;\t"])("3,000 students may paste code into a worksheet with %j", (delimiter) => {
+test.each([...",;\t"])("3,000 students may paste code into a worksheet with %j", async (delimiter) => {
   const code = "\tstate.count += f(a,b);\n";
-  const texts = fc
-    .sample(freeText, { seed: 1, numRuns: 3000 })
-    .map((text, index) => text + code.repeat(index === 0 ? 1500 : deep(0, 150)));
+  const samples = await fc.sample(freeText, { seed: 1, numRuns: 3000 });
+  const texts = samples.map((text, index) => text + code.repeat(index === 0 ? 1500 : deep(0, 150)));
   expectReading("Moodle", texts, { delimiter });
 });
 

@@ -1,4 +1,4 @@
-import { createContext, runInContext } from "node:vm";
+import { constants, createContext } from "node:vm";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatResult, reportOf, runCells } from "../../../test/toy-library.ts";
@@ -7,7 +7,7 @@ import { prepareRealm } from "./prepare-realm.ts";
 import { createRandom } from "./random.ts";
 import type { Realm } from "./realm.ts";
 
-const freshRealm = (): Realm => runInContext("globalThis", createContext({})) as Realm;
+const freshRealm = (): Realm => createContext(constants.DONT_CONTEXTIFY) as Realm;
 
 describe("globals that differ between machines or runs are absent", () => {
   test.each([...absentGlobals.keys()])("%s explains why, even if the machine does not have it", (name) => {

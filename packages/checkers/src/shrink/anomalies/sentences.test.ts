@@ -49,19 +49,19 @@ const shapes = [
 ];
 
 /** In every third history, an operation is refused. */
-const historiesOf = (shape) =>
-  fc
-    .sample(randomHistories({ ...shape, clients: 3, most: 6, withOpen: true, haste: 30 }), {
+const historiesOf = async (shape) =>
+  (
+    await fc.sample(randomHistories({ ...shape, clients: 3, most: 6, withOpen: true, haste: 30 }), {
       seed: 1,
       numRuns: seeds,
     })
-    .map((events, n) =>
-      events.map((event) =>
-        n % 3 === 0 && event.kind === "ok" && event.id === `${1 + (n % 4)}`
-          ? { ...event, kind: "fail" }
-          : event,
-      ),
-    );
+  ).map((events, n) =>
+    events.map((event) =>
+      n % 3 === 0 && event.kind === "ok" && event.id === `${1 + (n % 4)}`
+        ? { ...event, kind: "fail" }
+        : event,
+    ),
+  );
 
 /** Each operation gets a client of its own, so that a sentence shows exactly which operations it names. */
 function sentencesOf({ specification }, events) {
@@ -82,7 +82,10 @@ function sentencesOf({ specification }, events) {
     });
 }
 
-const found = shapes.flatMap((shape) => historiesOf(shape).flatMap((events) => sentencesOf(shape, events)));
+const samples = await Promise.all(shapes.map(historiesOf));
+const found = shapes.flatMap((shape, index) =>
+  samples[index].flatMap((events) => sentencesOf(shape, events)),
+);
 
 const written = ({ operation }) => operation.value ?? operation.to;
 const seen = ({ operation, result }) => operation.from ?? result;
@@ -137,8 +140,8 @@ it("A7 every sentence has a phrase that is tested", () => {
   covered({ seeds });
 });
 
-it("A7 no order of the writes explains both reads of a non-monotonic read", () => {
-  const histories = historiesOf(registers).filter(nonMonotonicRead);
+it("A7 no order of the writes explains both reads of a non-monotonic read", async () => {
+  const histories = (await historiesOf(registers)).filter(nonMonotonicRead);
   expect(histories.length).toBeGreaterThan(0);
   for (const history of histories) {
     const { sentence } = nonMonotonicRead(history);
