@@ -29,7 +29,7 @@ beforeAll(async () => {
   );
   const compilerOptions = {
     target: 99,
-    lib: ["lib.es2025.d.ts"],
+    lib: ["lib.esnext.d.ts"],
     module: 99,
     moduleResolution: 100,
     allowImportingTsExtensions: true,
