@@ -1,5 +1,5 @@
 /** The TypeScript examples of the manual. */
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 const root = join(import.meta.dirname, "../../../..");
@@ -16,7 +16,7 @@ export const pages: readonly string[] = [
   "CONTRIBUTING.md",
   "content/README.md",
   ...inFolder("docs").filter((path) => path.endsWith(".md")),
-  ...["apps", "packages", "packages/tools"].flatMap(inFolder).map((folder) => `${folder}/README.md`),
+  ...globSync("{apps,packages,packages/tools}/*/README.md", { cwd: root }),
   "apps/cli/src/processes/README.md",
   "packages/components/src/notebook-files/README.md",
   "packages/protocols/matrix/README.md",
