@@ -1,10 +1,21 @@
 /** A copy of a checkout that looks like a fresh clone after the installation. */
 import { requireGit } from "@lightcone/config/git";
 import { execFileSync } from "node:child_process";
-import { constants, existsSync } from "node:fs";
-import { copyFile, cp, link, mkdir, mkdtemp, readdir, readlink, rm, symlink } from "node:fs/promises";
+import { constants, existsSync, globSync } from "node:fs";
+import {
+  copyFile,
+  cp,
+  link,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readlink,
+  rm,
+  symlink,
+  writeFile,
+} from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { linkProjects, workspace } from "./checkout.ts";
 
 /** Next compiles nothing below a `node_modules`, and follows no link out of its root. So it needs a complete copy. */
@@ -16,12 +27,22 @@ export async function inFreshCopy<Result>(
   try {
     if (root === workspace) for (const path of sourceFiles()) await cp(join(root, path), join(copy, path));
     else await cp(root, copy, { recursive: true, filter: (path) => path !== join(root, "node_modules") });
-    await linkFiles(join(workspace, "node_modules"), join(copy, "node_modules"));
+    // npm installs some packages inside the project that needs them.
+    for (const folder of globSync(["node_modules", "{apps,packages}/*/node_modules"], { cwd: workspace }))
+      if (existsSync(join(copy, dirname(folder))))
+        await linkFiles(join(workspace, folder), join(copy, folder));
     linkProjects(copy);
+    await removePolyfills(copy);
     return await use(copy);
   } finally {
     await rm(copy, { recursive: true, force: true });
   }
+}
+
+/** Release 1.5.0 imports core-js, which is no longer installed. Node has all these methods itself. */
+async function removePolyfills(copy: string): Promise<void> {
+  const polyfills = join(copy, "packages/authoring/src/contained/newer-methods.ts");
+  if (existsSync(polyfills)) await writeFile(polyfills, "");
 }
 
 /** The environment without variables such as LIGHTCONE_BASE_PATH, which would change the site. */

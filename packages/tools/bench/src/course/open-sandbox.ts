@@ -1,4 +1,5 @@
 /** Opens the site's sandbox in Chromium, without building the site. */
+import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +8,7 @@ import { names } from "@lightcone/cells/library";
 import { kernel } from "@lightcone/cells/library/kernel";
 import { mayImport, opponentModule, toWorkspaceName } from "@lightcone/cells/module-names";
 import type { CellResult, RunRequest } from "@lightcone/cells/runtime";
-import { type bundleDocument, bundleEntryPoint } from "@lightcone/sandbox/bundle";
+import type * as SandboxBundler from "@lightcone/sandbox/bundle";
 import { build } from "esbuild";
 import { cpuClock, launchChromium } from "../chromium.ts";
 
@@ -63,29 +64,43 @@ async function runInPage(task: string) {
   return { wallMs: performance.now() - startMs, json: JSON.stringify(result) };
 }
 
-const bundles = new Map<string, Promise<string>>();
+const bundles = new Map<string, Promise<EntryPointCode>>();
 
-function entryPointsOf(requests: readonly RunRequest[], resolveDir: string): Promise<EntryPointCode[]> {
+function entryPointsOf(requests: readonly RunRequest[], root: string): Promise<EntryPointCode[]> {
   const cells = requests.flatMap(({ chain }) => chain);
   const used = [...names, opponentModule].filter(
     (name) => !core.includes(name) && cells.some(({ source }) => mayImport(source, name)),
   );
   return Promise.all(
-    used.map(async (name) => {
-      const key = join(resolveDir, name);
-      const entryPoint = toWorkspaceName(name);
-      if (!bundles.has(key)) bundles.set(key, bundleEntryPoint({ entryPoint, core, resolveDir }));
-      return { name, code: await bundles.get(key)! };
+    used.map((name) => {
+      const key = join(root, name);
+      if (!bundles.has(key)) bundles.set(key, bundleModule(name, root));
+      return bundles.get(key)!;
     }),
   );
 }
 
+async function bundleModule(name: string, root: string): Promise<EntryPointCode> {
+  const { bundleEntryPoint } = await importBundler(root);
+  // Release 1.5.0, which has this package, knows each module as `@lightcone/NAME`, also in its worker.
+  const hasFormerNames = existsSync(join(root, "packages/cell-library"));
+  const prefix = hasFormerNames ? "@" : "";
+  const code = await bundleEntryPoint({
+    entryPoint: hasFormerNames ? prefix + name : toWorkspaceName(name),
+    core: core.map((module) => prefix + module),
+    resolveDir: root,
+  });
+  return { name: prefix + name, code };
+}
+
+const importBundler = (root: string): Promise<typeof SandboxBundler> =>
+  import(pathToFileURL(join(root, "packages/sandbox/bundle.mjs")).href);
+
 async function sandboxDocument(root: string): Promise<string> {
-  const { href } = pathToFileURL(join(root, "packages/sandbox/bundle.mjs"));
-  const bundler = (await import(href)) as { bundleDocument: typeof bundleDocument };
+  const { bundleDocument } = await importBundler(root);
   const outDir = await mkdtemp(join(tmpdir(), "lightcone-bench-"));
   try {
-    await bundler.bundleDocument({ worker: join(root, "apps/site/sandbox/worker.ts"), outDir });
+    await bundleDocument({ worker: join(root, "apps/site/sandbox/worker.ts"), outDir });
     return await readFile(join(outDir, "index.html"), "utf8");
   } finally {
     await rm(outDir, { recursive: true });

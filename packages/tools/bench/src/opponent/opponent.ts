@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { names } from "@lightcone/cells/library";
+import { toWorkspaceName } from "@lightcone/cells/module-names";
 import { textsOf } from "@lightcone/mdx";
 import { openCourse } from "@lightcone/mdx/load";
 import { build } from "esbuild";
@@ -46,7 +47,7 @@ export const opponent: Part = async ({ rounds, isSelected }) => {
 async function bundleSearch(): Promise<void> {
   const contents = `import { readFileSync } from "node:fs";
     import { search } from "./search.ts";
-    ${names.map((name, place) => `import * as module${place} from "${name}";`).join("\n")}
+    ${names.map((name, place) => `import * as module${place} from "${toWorkspaceName(name)}";`).join("\n")}
     const modules = { ${names.map((name, place) => `"${name}": module${place}`).join(", ")} };
     console.log(JSON.stringify(search(JSON.parse(readFileSync(0, "utf8")), modules)));`;
   await build({
