@@ -9,7 +9,7 @@ const localesOf = (tag: string) => [tag, "en"];
 
 export const isEnglish = (tag = "en"): boolean => /^en\b/i.test(tag);
 
-/** The scripts in modern use that run from right to left. Node versions differ in how `Intl.Locale` reports a direction. */
+/** The scripts in modern use that run from right to left. Engines differ in how `Intl.Locale` reports a direction. */
 const rightToLeft = /^(?:Adlm|Arab|Aran|Hebr|Mand|Nkoo|Rohg|Syrc|Thaa)$/;
 
 export function directionOf(tag: string): "ltr" | "rtl" {

@@ -65,7 +65,7 @@ async function write(command: ExamCommand, reader: CourseReader, context: Comman
 }
 
 function warnings(entries: readonly Entry[], repeated: readonly Entry[]): string[] {
-  const lists = new Map(Map.groupBy(entries, ({ exposure }) => exposure));
+  const lists = Map.groupBy(entries, ({ exposure }) => exposure);
   lists.set("These drills have too few variants, so some repeat another one or the lesson's", [...repeated]);
   lists.set(
     "These quizzes have no `context`, so check that they make sense without their lessons",

@@ -16,10 +16,7 @@ const packagesOf = (root: string): Plugin => ({
   },
 });
 
-/**
- * Makes a program from a workload and the packages in `root`. Users run bundles too; under tsx, every closure would get
- * its name from a slow call at run time.
- */
+/** Makes a program from a workload and the packages in `root`, because users run bundles too. */
 export async function bundle(workload: string, root: string, outfile: string): Promise<void> {
   const contents = `import workload from ${JSON.stringify(workload)};
     import { answer } from "./measure.ts";
