@@ -1,13 +1,14 @@
 // @ts-check
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { bundleMermaid } from "./mermaid/bundle.mjs";
 import { bundleMonaco } from "./monaco/bundle.mjs";
 
 const { repository = "" } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
 if (!/^(?:https:\/\/\S+)?$/.test(repository))
   throw new Error('In package.json, "repository" must be empty or a web address that begins with https://.');
 
-const monacoAliases = await bundleMonaco();
+const [monacoAliases] = await Promise.all([bundleMonaco(), bundleMermaid()]);
 
 /** @type {import("next").NextConfig} */
 export default {

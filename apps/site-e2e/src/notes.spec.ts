@@ -16,7 +16,7 @@ const lightcone = (cwd: string, ...args: string[]) =>
 
 const fence = (info: string, code: string) => `~~~${info}\n${code}\n~~~\n\n`;
 const notes = {
-  votes: `# Votes\n\nRoom 214. <!-- PRIVATE --> [Exam](exam.md), [sums](sums.md)\n\n![A ring](<../ring ü.svg>)\n\n${fence("mermaid", "---\nconfig:\n  forceLegacyMathML: true\n---\nsequenceDiagram\nrect rgb(220, 235, 255)\nClient->>Leader: Append\nLeader->>Client: $$n^2$$\nend")}`,
+  votes: `# Votes\n\nRoom 214. <!-- PRIVATE --> [Exam](exam.md), [sums](sums.md)\n\n![A ring](<../ring ü.svg>)\n\n${fence("mermaid", "sequenceDiagram\nrect rgb(220, 235, 255)\nClient->>Leader: Append\nLeader->>Client: $$n^2$$\nend")}`,
   sums: `<!-- PRIVATE -->\n\n![A map](https://example.org/map.svg)\n\n${fence("ts cell id=sum", "6 * 7")}`,
   more: fence("ts cell id=sum", "1 + 1"),
   exam: "---\ndraft: true\n---\n# PRIVATE exam\n",
@@ -65,11 +65,10 @@ test("notes pass the check, and work under a base path", async ({ folder, page }
   try {
     await course.open("lessons/first-lesson/");
     expect(await page.content()).toContain("/ds/files/sheet.csv");
-    expect(await page.content()).not.toContain("mermaid.min");
+    expect(await page.content()).not.toContain("media/mermaid");
     await page.getByRole("link", { name: "votes", exact: true }).click();
     await expect(page.locator(".mermaid-diagram svg")).toContainText("Append");
-    await expect(page.locator(".mermaid-diagram svg math msup")).toBeVisible();
-    await expect(page.locator(".mermaid-diagram .katex-html")).toHaveCount(0);
+    await expect(page.locator(".mermaid-diagram svg")).not.toContainText("$$");
     await expect(page.locator(".mermaid-diagram > div")).toHaveCSS("background-color", "rgb(255, 255, 255)");
     await expect(page.getByRole("heading", { level: 1 })).toHaveText("Votes");
     await expect(page.getByAltText("A ring")).toHaveJSProperty("naturalWidth", 40);
@@ -143,12 +142,27 @@ test.describe("with a service worker", () => {
     await page.reload();
     await expect(page.locator(".lc-run").first()).toBeEnabled();
   });
+
+  test("a Mermaid diagram with a formula is drawn offline", async ({ folder, page }) => {
+    await lightcone(folder, "record");
+    await lightcone(folder, "build", "--base=/ds", "--no-compress");
+    const served = await serve({ dir: join(folder, "out"), port: 0, basePath: "/ds" });
+    try {
+      await onlyRead(new Course(page, served.url), "lessons/votes/");
+    } finally {
+      await served.close();
+    }
+    await clearHttpCache(page);
+    await page.reload();
+    await expect(page.locator(".mermaid-diagram svg")).toContainText("Append");
+    await expect(page.locator(".mermaid-diagram svg")).not.toContainText("$$");
+  });
 });
 
 test("a dark Mermaid diagram survives a cut download, and is light on paper", async ({ folder, page }) => {
   await appendFile(
     join(folder, "notes/exam.md"),
-    fence("mermaid", "flowchart LR\nClient -- asks --> Leader"),
+    fence("mermaid", "flowchart LR\nClient -- <code>asks</code> --> Leader"),
   );
   const served = await serveToAuthor(page.context(), { folder });
   try {
@@ -161,6 +175,9 @@ test("a dark Mermaid diagram survives a cut download, and is light on paper", as
     fault.end();
     await page.getByRole("button", { name: "Try again" }).click();
     const diagram = page.locator(".mermaid-diagram svg");
+    await expect(diagram.locator("code")).toHaveText("asks");
+    await expect(diagram).toHaveAttribute("role", "graphics-document document");
+    expect(await page.content()).not.toContain("mermaid-math");
     await expect(diagram).toHaveCSS("filter", "none");
     await page.emulateMedia({ media: "print" });
     await expect(diagram).toHaveCSS("filter", /^invert\(1\)/);

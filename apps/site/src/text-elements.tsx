@@ -9,7 +9,9 @@ import { Mermaid } from "./mermaid/mermaid.tsx";
 import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 /** Only pages with a diagram name this file. */
-const mermaidScript = new URL("mermaid/dist/mermaid.min.js", import.meta.url).pathname;
+const mermaidScript = new URL("../mermaid/dist/mermaid.js", import.meta.url).pathname;
+/** Only pages with a formula in a diagram name this file. */
+const mathScript = new URL("../mermaid/dist/mermaid-math.js", import.meta.url).pathname;
 
 /** The elements of a lesson's text that are the same on every page. The page itself binds cells and exercises. */
 export const textElements = (data: ReferenceData, translation?: Translation) => ({
@@ -37,7 +39,11 @@ export const textElements = (data: ReferenceData, translation?: Translation) => 
   track: player("track"),
   MermaidBlock: ({ source }: { source: string }) => (
     <ErrorBoundary>
-      <Mermaid source={source} script={mermaidScript} />
+      <Mermaid
+        source={source}
+        script={mermaidScript}
+        mathScript={source.includes("$$") ? mathScript : null}
+      />
     </ErrorBoundary>
   ),
 });

@@ -32,6 +32,7 @@ test("fonts, editor and what runs in the page are named, each once and in order,
 test("the notices include the dependencies of a shipped package", () => {
   expect(named("dompurify")).toBeDefined(); // monaco-editor shows Markdown with it
   expect(named("monaco-editor")?.text).toContain("THIRD-PARTY"); // and lists what it was bundled from
+  expect(named("@mermaid-js/plugin-math")?.text).toMatch(/The MathJax Consortium[^]*Apache License/);
 });
 
 test("a font with another license than its package has a notice of its own", () => {

@@ -104,7 +104,9 @@ const sameRepository = new Map([
  */
 export function noticeOf(folder: string): Notice {
   const { name, version, licenses, license = licenses?.[0]?.type, author } = readManifest(folder);
-  const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice|third-?party)/i.test(file));
+  const files = readdirSync(folder).filter((file) =>
+    /^(licen[cs]e|copying|notice|third[-_]?party)/i.test(file),
+  );
   const other = sameRepository.get(name);
   const holder = typeof author === "string" ? author : author?.name;
   if (files.length > 0) {

@@ -8,7 +8,7 @@ const chunkName = /static\/chunks\/[\w.~-]+\.(?:js|css)/g;
 /** The site bundles Monaco and its workers by itself, so they are files and not chunks. */
 const monacoFileName = /static\/media\/(?:monaco-library|\w+-worker)\.[\w.~-]+\.js/g;
 
-const mermaidName = /static\/media\/mermaid[\w.~-]+\.js/;
+const mermaidName = /static\/media\/mermaid[\w.~-]+\.js/g;
 
 /** One `import()` loads the chunks of one such list. */
 const chunkList = /\[(?:"static\/chunks\/[^"]+",?)+\]/g;

@@ -82,6 +82,12 @@ async function exported(path: string, body: string, changed: Record<string, stri
 
 const lesson = `<h1>Raft &amp; <em>logs</em></h1><link href="/course/assets/dial.css"/>${sandbox} import "lightcone/raft"`;
 
+test("a lesson needs each file of Mermaid that it names", async () => {
+  const scripts = ["mermaid.1.js", "mermaid-math.2.js"].map((name) => `_next/static/media/${name}`);
+  const { manifest } = await exported("/lessons/raft/", `${lesson} ${scripts.join(" ")}`);
+  expect(manifest.needed).toEqual(expect.arrayContaining(scripts));
+});
+
 test("a lesson needs its lazy scripts, its pictures, the sandbox and its modules, but neither Monaco nor the tools of authors", async () => {
   const { manifest } = await exported("/lessons/raft/", lesson);
   expect(manifest).toMatchObject({

@@ -1,6 +1,6 @@
 /** Loads files by their addresses. Each function rejects if the download fails or hangs, and its next call tries again. */
 import { LoadError, noteProgress, whenSilent, withinLimit } from "./limit.ts";
-import { requestScript, requestText, retryAddress } from "./requests.ts";
+import { requestText, retryAddress } from "./requests.ts";
 import { retryAll } from "./retries.ts";
 
 /** Asks once for a file. The signal aborts when another request for it has succeeded, or replaces it. */
@@ -33,18 +33,11 @@ export async function loadJson<T>(...[url, init]: Parameters<typeof loadText>): 
 }
 
 /** Loads an ES module that the site's bundler does not know. */
-export const loadModule = <T>(url: string): Promise<T> =>
-  loadProgram(url, (address) => import(/* turbopackIgnore: true */ /* @vite-ignore */ address));
-
-/** Runs a classic script. */
-export const loadScript = (url: string): Promise<void> =>
-  loadProgram(url, (address) => requestScript(address, url));
-
-function loadProgram<T>(url: string, run: (address: string) => Promise<T>): Promise<T> {
+export function loadModule<T>(url: string): Promise<T> {
   const request: Request<T> = async (address, signal) => {
     // A repetition first fills the browser's cache. That shows progress, and can end if the first request was only slow.
     if (address !== url) await requestText(address, { signal });
-    return run(address);
+    return import(/* turbopackIgnore: true */ /* @vite-ignore */ address);
   };
   if (!programs.has(url)) programs.set(url, attemptsAt(url, request));
   return programs.get(url)!() as Promise<T>;

@@ -19,9 +19,9 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
   { name: /^(react|react-dom)$/, version: /^19\.3\.1$/, why: "tested with this Next" },
   { name: /^monaco-editor$/, version: /^0\.58\.0$/, why: "its module paths move between versions" },
   {
-    name: /^mermaid$/,
-    version: /^11\./,
-    why: "12 is 70% larger, and 13 needs a plugin for formulas in labels",
+    name: /^(mermaid|@mermaid-js\/.+)$/,
+    version: /^13\.0\.0$/,
+    why: "each plugin needs exactly the version of Mermaid that it was released with",
   },
   { name: /^katex$/, version: /^0\.19\.16$/, why: "the root's package.json overrides it with this version" },
   { name: /^zod$/, version: /^4\./, why: "the schemas are written for 4" },
