@@ -43,7 +43,13 @@ const findings = [
   survived({ impossibleMove: "Z" }),
   survived({ events: { spent: 5, limit: 9 } }),
 ];
-const goals = [{}, { solution: ["Z"] }, { repair: { proof: "p" } }, { repair: { exercise: "e" } }];
+const goals = [
+  {},
+  { hasChecks: true },
+  { solution: ["Z"] },
+  { repair: { proof: "p" } },
+  { repair: { exercise: "e" } },
+];
 
 let execution;
 

@@ -75,7 +75,8 @@ function noticeOf({ folder, name, version }: Package): Notice {
   const labelOf = (named?: Named) => (typeof named === "string" ? named : (named?.type ?? named?.name));
   const texts = readdirSync(folder, { withFileTypes: true })
     .filter(
-      (file) => file.isFile() && /^(?:mit-|un)?(?:licen[cs]e|copying|notice|third[-_]?party)/i.test(file.name),
+      (file) =>
+        file.isFile() && /^(?:mit-|un)?(?:licen[cs]e|copying|notice|third[-_]?party)/i.test(file.name),
     )
     .map((file) => readFileSync(join(folder, file.name), "utf8").trim());
   const without = `The package contains no license file.${labelOf(author) ? ` Its author is ${labelOf(author)}.` : ""}`;
