@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 export async function findSources({ path, run }) {
   const file = path("mistake.mjs");
   writeFileSync(file, 'import { defineProtocol } from "lightcone";\ndefineProtocol({ name: "empty" });\n');
-  const source = /lightcone\/dist\/sources\/simulation\/src\/protocol\/define-protocol\.ts/;
+  const source = /lightcone\/dist\/sources\/packages\/simulation\/src\/protocol\/define-protocol\.ts/;
 
   const trace = await run("node --enable-source-maps mistake.mjs; test $? = 1");
   assert.match(trace, new RegExp(`^ +at .*${source.source}:\\d+`, "m"));
