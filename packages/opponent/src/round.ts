@@ -10,6 +10,7 @@ import {
 } from "./attack.ts";
 import { checkDuty } from "./duty.ts";
 import { createGame, type Observer } from "./game.ts";
+import { outlastsPatience } from "./patience.ts";
 import { findFailedDuty, listFailedChecks, RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
 import { findReachedLimit } from "./run-limits.ts";
@@ -53,6 +54,7 @@ export class Round {
   /** The number of attacks so far. */
   plays = 0;
   private hasTriedSolution = false;
+  private settled: Position | undefined;
   private readonly run: Run;
   private readonly rules: RoundRules;
   private readonly meter: Observer;
@@ -81,7 +83,7 @@ export class Round {
   }
 
   judgeWithoutMoves(): Counterexample | null {
-    return this.judge(this.played.after([]));
+    return this.judge(this.plain);
   }
 
   /** The result of each play. */
@@ -117,18 +119,25 @@ export class Round {
     };
   }
 
+  /** The settled run without a move. */
+  private get plain(): Position {
+    this.settled ??= this.played.after([]);
+    return this.settled;
+  }
+
   private judge(position: Position): Counterexample | null {
     const counterexample = judgePosition(position);
-    return counterexample && this.rules.countsOnlyFirstCheck
-      ? restrictToFirstCheck(counterexample)
-      : counterexample;
+    if (counterexample === null) return null;
+    const countsOnlyHarm =
+      this.rules.countsOnlyFirstCheck || outlastsPatience(position, this.plain.execution);
+    return countsOnlyHarm ? restrictToFirstCheck(counterexample) : counterexample;
   }
 
   private trySolution(): Counterexample | null {
     const game = createGame(this.run, this.meter);
     const { position, script, problem } = followScript(game, goalOf(game.start)?.solution ?? []);
     this.hasTriedSolution = problem === null && script.length > 0;
-    return judgePosition(this.played.after(position.turns));
+    return this.judge(this.played.after(position.turns));
   }
 
   private *tryDuties(): Generator<Counterexample | null> {

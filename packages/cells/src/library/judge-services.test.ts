@@ -101,6 +101,53 @@ judgeScene(simulateServices({ app: { "POST /visit": () => visit() }, office, doo
   );
 });
 
+describe("a client's patience", () => {
+  /** Ann waits for a second. */
+  const shop = (
+    rules,
+  ) => `const bank = { state: { charges: 0 }, "POST /charges": ({ state }) => ++state.charges };
+const requests = [{ client: "Ann", operation: "POST /pay" }];
+judgeScene(simulateServices({ shop: { "POST /pay": () => pay() }, bank }, { requests, patienceMs: 1_000 }).drawn({
+  ${rules},
+  checks: {
+    "Ann pays at most once": ({ bank }) => bank.charges <= 1 || "Ann pays twice.",
+    "Ann is thanked": (_, [{ result }]) => result === "thanks" || "Ann waits in vain.",
+  },
+}));`;
+  const charge = (options = "") => `fetch("http://bank/charges", { method: "POST", ${options} })`;
+  const pay = (code) => `async function pay() { ${code}; return "thanks"; }`;
+  const delays = 'goal: { text: "", moves: 1, faults: { delay: true } }';
+  const button = (move, moves) => `moves: { Hold: ${move} }, goal: { text: "", moves: ${moves} }`;
+
+  test.each([600, 650, 10_000])("an idle timer of %d ms does not make a right answer fail", (ms) =>
+    expect(judged(pay(`setTimeout(() => {}, ${ms}); await ${charge()}`), shop(delays)).passes).toEqual([
+      true,
+      true,
+    ]),
+  );
+
+  test.each([
+    ["a pause", button('{ pause: "shop", forMs: 5_000 }', 1)],
+    ["two pauses", button('{ pause: "bank", forMs: 600 }', 2)],
+    ["two delays", button('{ delay: "*", between: ["shop", "bank"], forMs: 600 }', 2)],
+  ])("no answer is blamed if %s outlast it", (_, rules) =>
+    expect(judged(pay(`await ${charge()}`), shop(rules)).passes).toEqual([true, true]),
+  );
+
+  test("a delay that outlasts it still counts for harm", () => {
+    const retries = pay(`await ${charge("signal: AbortSignal.timeout(2_000)")}.catch(() => ${charge()})`);
+    expect(judged(retries, shop(delays)).passes).toEqual([false, true]);
+  });
+
+  test.each([
+    ["never answers", "new Promise(() => {})"],
+    ["waits far longer than the delay", "pause(2_000)"],
+  ])("a short delay does not excuse code that %s", (_, wait) => {
+    const answer = pay(`await ${charge("signal: AbortSignal.timeout(100)")}.catch(() => ${wait})`);
+    expect(judged(answer, shop(delays)).passes).toEqual([true, false]);
+  });
+});
+
 describe("loaded dice", () => {
   const bank = `const bank = {
   state: { keys: [] },
