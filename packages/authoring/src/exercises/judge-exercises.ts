@@ -1,5 +1,5 @@
 import type { LessonExercise, LessonIR } from "@lightcone/mdx";
-import { listReasons, toTestId } from "@lightcone/cells/exercises";
+import { rankReasons, toTestId } from "@lightcone/cells/exercises";
 import type { CellResult } from "@lightcone/cells/runtime";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
@@ -237,7 +237,7 @@ function reasonsOf(
     .filter(({ feedback }) => feedback !== "")
     .flatMap(({ name, file }) => {
       const now = judged.find(({ variant }) => variant.file === file);
-      const [reason] = now ? listReasons(judgmentIn(now.result)?.signature ?? "") : [before[name]];
+      const [reason] = now ? rankReasons(judgmentIn(now.result)?.signature ?? "") : [before[name]];
       return reason === undefined ? [] : [[name, reason] as const];
     });
   return Object.fromEntries(reasons);

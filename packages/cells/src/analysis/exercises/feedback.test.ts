@@ -14,6 +14,13 @@ test("feedback belongs to one reason, even if other checks fail too", () => {
   expect(findFeedback('[["check 3"]]', known)).toBeUndefined();
 });
 
+test("a failed check gets feedback before an earlier one that is untested", () => {
+  const stopped = JSON.stringify([["check 1", "untested"], ["check 4"]]);
+  const vague = { reason: '["check 1","untested"]', says: "untested" };
+  expect(findFeedback(stopped, [vague, ...known])?.says).toBe("four");
+  expect(findFeedback(stopped, [vague])?.says).toBe("untested");
+});
+
 test("an answer that passes, or a forged result, has no reasons", () => {
   for (const text of ["", "undefined", '{"check":1}', "7"]) expect(listReasons(text)).toEqual([]);
 });

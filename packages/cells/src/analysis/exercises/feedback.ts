@@ -11,12 +11,18 @@ export function listReasons(signature: string): readonly string[] {
   }
 }
 
+/** The same reasons in the order in which they get feedback. An untested check says least about the mistake, so it comes last. */
+export function rankReasons(signature: string): readonly string[] {
+  const rank = (reason: string) => (Object(JSON.parse(reason))[1] === "untested" ? 1 : 0);
+  return listReasons(signature).toSorted((a, b) => rank(a) - rank(b));
+}
+
 /** The feedback on an answer: that for the first of its reasons for which there is any. */
 export function findFeedback<Known extends { readonly reason: string }>(
   signature: string,
   known: readonly Known[],
 ): Known | undefined {
-  const reasons = listReasons(signature);
+  const reasons = rankReasons(signature);
   return known
     .filter(({ reason }) => reasons.includes(reason))
     .sort((a, b) => reasons.indexOf(a.reason) - reasons.indexOf(b.reason))[0];

@@ -7,7 +7,7 @@ export {
   insertTest,
   type Piece,
 } from "./environment.ts";
-export { findFeedback, listReasons } from "./feedback.ts";
+export { findFeedback, listReasons, rankReasons } from "./feedback.ts";
 export { hashText } from "./hash.ts";
 export {
   findAcceptedAnswer,
