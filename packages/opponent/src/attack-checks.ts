@@ -8,8 +8,10 @@ import {
   countSearchedPlays,
   type LocatedCounterexample,
   reportProgress,
+  type SearchExtent,
   type Survival,
 } from "./attack.ts";
+import { deepenTogether } from "./deepen.ts";
 import type { Observer } from "./game.ts";
 import { attackWithLongDelays } from "./long-delays.ts";
 import { attackWithOtherSeeds, hasDrawn } from "./other-seeds.ts";
@@ -27,11 +29,13 @@ export type ChecksAttack = {
 
 /** The limits of the work, in events. */
 const EFFORT = {
-  /** For each run, with all timings. A larger run is then searched with fewer of them, and that search must finish. */
+  /** For each run, with all timings. A larger run is then searched with fewer of them. */
   fine: 60_000,
   /** If all timings would clearly take longer, this covers the plays with one move. */
   beginning: 12_000,
   coarse: 300_000,
+  /** For all runs that are too large for that search too. */
+  seeded: 60_000,
   /** Once a check has failed, the verdict is known, and the other checks are worth only a short wait. */
   afterCounterexample: 40_000,
   seeds: 40_000,
@@ -41,22 +45,41 @@ export function attackChecks(scene: Run, meter: Meter): ChecksAttack {
   const runs = [scene, ...casesOf(scene)];
   const search = new Search(runs, meter);
   const searched = search.attackAll();
-  search.attackWithLongDelays();
+  if (!search.isStuck) search.attackWithLongDelays();
   const otherSeeds = search.isUnbroken ? search.attackWithOtherSeeds() : 0;
-  const [own] = searched as [Survival];
+  const [{ seeded: _seeded, ...own }] = searched as [Survival];
   const impossibleMove = searched.find((one) => one.impossibleMove)?.impossibleMove;
+  const seeded = searched.length === runs.length ? combineSeeded(searched) : undefined;
   const survival = {
     ...own,
+    moves: Math.max(...searched.map(({ moves }) => moves)),
     tried: { ...own.tried, everything: { plays: search.plays, moves: 0 } },
     isFinished: searched.length === runs.length && searched.every(({ isFinished }) => isFinished),
-    events: { spent: search.spent, limit: runs.length * EFFORT.fine + EFFORT.coarse },
+    events: {
+      spent: search.spent,
+      limit: runs.length * EFFORT.fine + EFFORT.coarse + (seeded ? EFFORT.seeded : 0),
+    },
+    ...(seeded && { seeded }),
     ...(impossibleMove && { impossibleMove }),
     ...(otherSeeds > 0 && { otherSeeds }),
   };
   return { runs, counterexamples: search.counterexamples, survival };
 }
 
+/** Undefined if no search needed seeds, or if one has stopped early. */
+function combineSeeded(searched: readonly Survival[]): SearchExtent | undefined {
+  const unfinished = searched.filter(({ isFinished }) => !isFinished);
+  const extents = unfinished.flatMap(({ seeded }) => seeded ?? []);
+  if (extents.length === 0 || extents.length < unfinished.length) return undefined;
+  return {
+    plays: extents.reduce((sum, { plays }) => sum + plays, 0),
+    moves: Math.min(...extents.map(({ moves }) => moves)),
+  };
+}
+
 class Search {
+  /** Whether the scene's own run fails without a move, and never ends or leaves a request unanswered. */
+  isStuck = false;
   readonly counterexamples: (LocatedCounterexample | undefined)[];
   private readonly rounds: Round[] = [];
   private spentAtFirstCounterexample = Infinity;
@@ -88,19 +111,53 @@ class Search {
 
   /** The extent of the search in each run that it has reached. */
   attackAll(): Survival[] {
+    const own = this.open(0, false);
+    this.note(0, own.judgeBeginning() ?? own.judgeWithoutMoves());
+    this.isStuck = !this.isUnbroken && own.isStuck;
+    if (this.isStuck) return [own.reportSurvival(false, 0)];
     // Judging a run without a move is cheap and refutes most wrong answers, so it comes before all attacks.
-    for (const index of this.runs.keys())
-      if (!this.isOver) this.note(index, this.open(index, false).judgeWithoutMoves());
+    for (let index = 1; index < this.runs.length && !this.isOver; index++)
+      this.note(index, this.open(index, false).judgeWithoutMoves());
     const fine = this.rounds.map((round, index) => {
       const mayFinish = !this.isOver && round.estimate() <= EFFORT.fine;
       return this.attack(index, round, mayFinish ? EFFORT.fine : EFFORT.beginning);
     });
-    const limit = this.spent + EFFORT.coarse;
-    return fine.map((survival, index) =>
-      survival.isFinished || this.isOver
-        ? survival
-        : this.attack(index, this.open(index, true), limit - this.spent),
+    if (this.isOver) return fine;
+    const large = this.attackLargeRuns([...fine.keys()].filter((index) => !fine[index]!.isFinished));
+    return fine.map((survival, index) => large.get(index) ?? survival);
+  }
+
+  /** Searches with fewer timings, as deep as the effort allows, and then by seeds. Returns the extents by the indexes of the runs. */
+  private attackLargeRuns(indexes: readonly number[]): Map<number, Survival> {
+    const attempts = indexes.map((index) => ({
+      index,
+      round: this.open(index, true),
+      take: (counterexample: Counterexample | null) => {
+        this.note(index, counterexample);
+        return !this.isRunDone(index);
+      },
+    }));
+    const finished = deepenTogether(attempts, EFFORT.coarse);
+    const share = EFFORT.seeded / (attempts.length - finished.length);
+    return new Map(
+      attempts.map((attempt) => {
+        const { index, round } = attempt;
+        const isFinished = finished.includes(attempt);
+        const seeded = isFinished ? undefined : this.attackBySeeds(index, round, share);
+        return [index, round.reportSurvival(isFinished, EFFORT.coarse, seeded)];
+      }),
     );
+  }
+
+  /** Undefined if it has stopped early, because a check has failed. */
+  private attackBySeeds(index: number, round: Round, effort: number): SearchExtent | undefined {
+    if (this.isRunDone(index)) return undefined;
+    const earlierPlays = round.plays;
+    for (const counterexample of round.runSeededTrials(effort)) {
+      this.note(index, counterexample);
+      if (this.isRunDone(index)) return undefined;
+    }
+    return { plays: round.plays - earlierPlays, moves: round.completeMoves };
   }
 
   /** These count only against the first check. */

@@ -30,6 +30,8 @@ type DecidingPlay = {
   readonly failedChecks?: readonly number[];
   /** Whether the play counts against only the first check, even if the code throws. */
   readonly countsOnlyFirstCheck?: boolean;
+  /** Whether the play is only the beginning of a run that is too large to be judged. */
+  readonly isBeginning?: boolean;
   /** The length of the run in which they fail. */
   readonly events?: number;
 };
@@ -52,6 +54,8 @@ export type Attack =
       /** The most moves that it would have tried: the goal's limit, if it has one. */
       readonly moves: number;
       readonly isFinished: boolean;
+      /** If a search with checks has too many plays to finish: how deep it is complete, and the plays that seeds then chose. */
+      readonly seeded?: SearchExtent;
       readonly hasTriedSolution: boolean;
       /** Without a duty, survival says little, because the code may do nothing. */
       readonly hasDuty: boolean;

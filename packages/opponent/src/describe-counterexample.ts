@@ -87,7 +87,8 @@ function describeFailure(
     return { ...describeLimit(limit), reason: limit === "events" ? "no end" : "too large" };
   const { checks, goal, mistakes = [] } = execution.appearance ?? {};
   const failure = checks?.[index]?.failure;
-  if (failure !== undefined) return failure;
+  if (failure !== undefined)
+    return counterexample.isBeginning ? { advice: describeLimit("events").advice, ...failure } : failure;
   if (counterexample.kind === "idle") return { says: counterexample.duty };
   if (counterexample.kind === "won") {
     const won = [goal?.reached?.text || phrase("opponentReachesGoal")];

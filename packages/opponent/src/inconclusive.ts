@@ -24,7 +24,8 @@ export function explainInconclusive(
   const [impossible] = survived.searches.flatMap(({ impossibleMove }) => impossibleMove ?? []);
   if (impossible !== undefined) return t("impossibleAttack", { move: impossible });
   if (!survived.searches.every(({ hasDuty }) => hasDuty)) return t("noDuty");
-  if (!isFinished(survived)) return t("longerSearch");
+  const isThorough = survived.searches.every((search) => search.isFinished || search.seeded !== undefined);
+  if (!isThorough || !survived.hasAllSettings) return t("longerSearch");
   return (repair ?? solution ?? hasChecks) ? null : t("originalUntried");
 }
 

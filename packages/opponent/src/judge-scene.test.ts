@@ -170,17 +170,25 @@ describe("the mark", () => {
     expect(answerAttack([run], question, meter)).toMatchObject({ kind: "unjudged", limit: "characters" });
   });
 
-  test("a run with too many events is told that limit", { tags: "deep" }, () => {
-    const wait = (state) => [state, setTimer("again", { afterMs: 1 })];
-    const protocol = shop({ onRequest: wait, onTimer: { again: wait } });
-    const run = simulate(protocol, {
-      nodes: 2,
-      model,
-      requests: [order("Ann")],
-      until: { timeMs: 110_000, events: 110_000 },
-    });
-    expect(resultsOf(run.drawn({ checks }))[0]).toMatch(/more than 100,000 events. Look for a loop/);
-  });
+  test(
+    "a run with too many events is told that limit, unless a check names the harm",
+    { tags: "deep" },
+    () => {
+      const wait = (state) => [state, setTimer("again", { afterMs: 1 })];
+      const protocol = shop({ onRequest: wait, onTimer: { again: wait } });
+      const run = simulate(protocol, {
+        nodes: 2,
+        model,
+        requests: [order("Ann")],
+        until: { timeMs: 110_000, events: 110_000 },
+      });
+      const once = checks["nothing is shipped twice"];
+      expect(resultsOf(run.drawn({ checks: { once } }))[0]).toMatch(
+        /more than 100,000 events. Look for a loop/,
+      );
+      expect(resultsOf(run.drawn({ checks }))).toEqual(["untested", "Somebody gets nothing. Try again."]);
+    },
+  );
 
   test("a run that is drawn without options keeps its checks", () =>
     expect(resultsOf(game().drawn())).toEqual([true, true]));
@@ -236,10 +244,41 @@ describe("the mark", () => {
     expect(resultsOf(day(shop()).drawn({ checks, goal }))).toEqual(["untested", "untested"]);
   });
 
-  test("a search that cannot finish leaves its checks untested", { tags: "deep" }, () => {
-    const unfinished = { passes: false, untested: true, reason: "unfinished search", code: "untested" };
-    const { findings } = judgeScene(game({}, { goal: { ...goal, moves: 40 } }), meter);
-    expect(findings).toMatchObject([unfinished, unfinished]);
+  test("a pass says how deep the search was complete", () =>
+    expect(judgeScene(game(), meter).findings[0].says).toMatch(
+      /The search was complete for up to 2 moves\.$/,
+    ));
+
+  test("a search that cannot finish goes on by seeds, and says so", { tags: "deep" }, () => {
+    const run = game({}, { goal: { ...goal, moves: 40 } });
+    const says = expect.stringMatching(/complete for up to \d+ moves\. .* chose [\d,]+ of them at random\.$/);
+    expect(judgeScene(run, meter).findings).toMatchObject([
+      { passes: true, says },
+      { passes: true, says },
+    ]);
+    const question = { run: 0, searches: 1, checksDuty: true, prefersSolution: false };
+    const survived = { searches: [answerAttack([run], question, meter)], settings: 1, hasAllSettings: true };
+    expect(explainInconclusive(survived, executionOf(run).appearance.goal)).toBeNull();
+  });
+
+  test("an unanswered request that fails a check ends the search before any case", () => {
+    const cases = {
+      Unseen: day(shop(), order("Ann")).drawn({
+        checks: { ...checks, "nothing is shipped twice": () => false },
+      }),
+    };
+    const run = game({ onRequest: (state) => [state] }, { cases });
+    expect(resultsOf(run)).toEqual(["untested", "Somebody gets nothing. Try again."]);
+  });
+
+  test("a request that the checks leave unanswered on purpose is no failure, and the search goes on", () => {
+    const silent = (options) => ({
+      ...options,
+      onMessage: { ...shop().onMessage, Shipped: (state, { id }) => [state, cancelTimer("again", id)] },
+    });
+    const picture = { checks: { once: checks["nothing is shipped twice"] } };
+    expect(resultsOf(game(silent({}), picture))).toEqual([true]);
+    expect(resultsOf(game(silent(newKeys), picture))).toEqual(["B ships 2 parcels."]);
   });
 
   test.each([

@@ -1,7 +1,6 @@
 /** Marks an answer by the checks of the scene that runs it. */
 import { counted, listed, phrase } from "@lightcone/base";
 import {
-  Failure,
   findingOf,
   type Judgment,
   judgmentOf,
@@ -12,6 +11,7 @@ import {
 import { messageType } from "@lightcone/diagrams/scene";
 import { executionOf, type Meter, Mistake, Run } from "@lightcone/simulation";
 import { listChecks, originOf, withOrigin } from "@lightcone/simulation/parts";
+import type { Survival } from "./attack.ts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
 import { describeCounterexample } from "./describe-counterexample.ts";
 import { collectPhrases, joinSentences, type Sentence } from "./sentences.ts";
@@ -67,18 +67,23 @@ function reportUnbrokenCheck(id: string, check: string, attacked: ChecksAttack) 
 
 type Result = { readonly sentences: readonly Sentence[]; readonly createOutcome: (says: string) => Outcome };
 
-function summarizeSearch({ runs, counterexamples, survival }: ChecksAttack): Result {
-  const { tried, moves, isFinished, impossibleMove } = survival;
+function summarizeSearch({ runs, survival }: ChecksAttack): Result {
+  const { tried, moves, isFinished, seeded, impossibleMove } = survival;
   const { plays } = tried.everything;
-  if (!isFinished && counterexamples.some(Boolean)) return reportUntested(phrase("stoppedEarly"));
-  if (!isFinished)
-    return reportUnfinished(phrase("reachedLimit", { count: plays }), phrase("needFewerPlays"));
+  if (!isFinished && seeded === undefined) return reportUntested(phrase("stoppedEarly"));
   if (impossibleMove !== undefined) return reportUntested(phrase("couldNotMove", { move: impossibleMove }));
   if (plays === 0 && moves > 0) return reportUntested(phrase("nothingToMove"), ...explainUnknownTypes(runs));
   if (plays === 0 && runs.every(onlyStarts)) return reportUntested(phrase("nodesOnlyStart"));
   const where = runs.length === 1 ? phrase("ownRun") : phrase("ownRunAndOthers", { count: runs.length - 1 });
   if (plays === 0) return reportPassed(phrase("holdsIn", { runs: where }));
-  return reportPassed(phrase("holdsInPlays", { runs: where, count: plays }));
+  return reportPassed(phrase("holdsInPlays", { runs: where, count: plays }), ...describeDepth(survival));
+}
+
+/** A complete search of single moves needs no remark. */
+function describeDepth({ moves, seeded }: Survival): Sentence[] {
+  if (seeded === undefined) return moves > 1 ? [phrase("completeUpTo", { count: moves })] : [];
+  const sample = phrase("chosenBySeeds", { count: seeded.plays });
+  return seeded.moves === 0 ? [sample] : [phrase("completeUpTo", { count: seeded.moves }), sample];
 }
 
 const reportPassed = (...sentences: Sentence[]): Result => ({
@@ -89,12 +94,6 @@ const reportPassed = (...sentences: Sentence[]): Result => ({
 const reportUntested = (...sentences: Sentence[]): Result => ({
   sentences,
   createOutcome: (says) => untested([says]),
-});
-
-/** An untested check whose reason tells `lightcone check` that a smaller game would help. */
-const reportUnfinished = (...sentences: Sentence[]): Result => ({
-  sentences,
-  createOutcome: (says) => new Failure(says, { reason: "unfinished search" }, "untested", { untested: {} }),
 });
 
 /** Explains the types in the goal's `lose` and `delay` that no node handles or sends. */

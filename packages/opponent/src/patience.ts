@@ -1,5 +1,6 @@
-/** Recognizes a play in which the opponent's delays and pauses have made a client give up. No code can be blamed for her wait. */
+/** Recognizes clients that wait in vain. If the opponent's delays and pauses are the reason, no code can be blamed for it. */
 import { movesIn, type Position, struckBy } from "@lightcone/diagrams/game";
+import { timerEnds } from "@lightcone/diagrams/scene";
 import type { Execution } from "@lightcone/simulation";
 
 /** Its ends are in microseconds. */
@@ -21,6 +22,18 @@ export function outlastsPatience(position: Position, plain: Execution): boolean 
     .filter(({ id }) => !expected.some((other) => other.id === id))
     .some((request) => isHeldUp(request, holdups));
 }
+
+/** Whether a client has given up, or still waits at the end. */
+export const hasUnansweredRequest = (execution: Execution): boolean =>
+  listAbandonedRequests(execution).length > 0 ||
+  timerEnds(execution).some(
+    ({ outcome }, timer) => outcome === "pending" && isPatience(execution, execution.timers[timer]!),
+  );
+
+const isPatience = (
+  { nodes, clients }: Execution,
+  { node, name }: { node: number; name: string | undefined },
+) => node >= nodes.length - clients && name?.startsWith("patience") === true;
 
 /** Either a holdup still lasts when the client gives up, or the answer would have been in time without all of them. */
 function isHeldUp({ from, to, answeredAt }: AbandonedRequest, holdups: readonly Span[]): boolean {
@@ -44,13 +57,8 @@ function listHoldups({ turns, execution }: Position): Span[] {
 }
 
 /** A client that repeats its request has not given up yet. */
-function listAbandonedRequests({
-  events,
-  envelopes,
-  messages,
-  nodes,
-  clients,
-}: Execution): AbandonedRequest[] {
+function listAbandonedRequests(execution: Execution): AbandonedRequest[] {
+  const { events, envelopes, messages } = execution;
   const select = (type: string) =>
     envelopes.flatMap((envelope) => {
       const fields = Object(messages[envelope.message]);
@@ -59,7 +67,7 @@ function listAbandonedRequests({
   const requests = select("Request");
   const replies = select("Reply");
   return events.flatMap(({ node, timer, setBy, at }, event) => {
-    if (node < nodes.length - clients || !timer?.startsWith("patience")) return [];
+    if (!isPatience(execution, { node, name: timer })) return [];
     const request = requests.find(({ sentBy }) => sentBy === setBy);
     if (request === undefined) return [];
     const tries = requests.filter(({ from, id }) => from === node && id === request.id);

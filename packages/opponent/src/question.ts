@@ -67,6 +67,7 @@ const isAttack = oneOf({
     tried: record({ buttons: isSearchExtent, everything: isSearchExtent }),
     moves: isCount,
     isFinished: isBoolean,
+    seeded: orAbsent(isSearchExtent),
     hasTriedSolution: isBoolean,
     hasDuty: isBoolean,
     horizonMs: Number.isFinite,

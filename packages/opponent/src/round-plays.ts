@@ -8,7 +8,7 @@ import {
   type Position,
   type Turn,
 } from "@lightcone/diagrams/game";
-import { Mistake, type Run } from "@lightcone/simulation";
+import { draw, Mistake, type Run, stream } from "@lightcone/simulation";
 import { isLive, type StoredMove } from "@lightcone/simulation/parts";
 import { createGame, type Game, type Observer } from "./game.ts";
 import { measurePlay, measureRun } from "./plays.ts";
@@ -23,6 +23,9 @@ export const SETTLE_LIMITS = {
   /** Checks are about the end of a run, so a timer that is still to fire gets its turn. */
   checked: { events: 100, eventsForTimeout: 3_000 },
 };
+
+/** The number of extended plays from which a forecast is made. */
+const FORECAST_BASIS = 5;
 
 /** A play in the queue, with the remaining turns of the plans that begin with it. */
 type Branch = { readonly turns: readonly Turn[]; readonly plans: readonly Plan[]; readonly isPlain: boolean };
@@ -39,6 +42,10 @@ export const listFailedChecks = ({ execution }: Position): number[] =>
 export class RoundPlays {
   /** The work so far, in events. */
   spent = 0;
+  /** `attacks` has tried all plays with up to this many moves. */
+  completeMoves = 0;
+  /** The plays with that many moves, which `attacks` is extending, and the work before the first of them. */
+  private level = { count: 1, extended: 0, spentBefore: 0 };
   private readonly run: Run;
   private readonly rules: RoundRules;
   private readonly meter: Observer;
@@ -49,6 +56,7 @@ export class RoundPlays {
   /** Whether a run may end once it is quiescent. Only failed checks get a second, longer look. */
   private readonly endsWhenQuiescent: boolean;
   private viewedGame: Game | undefined;
+  private settledViewed: Position | undefined;
   private readonly judged: Game;
   /** For each turn of a plan that the search has reached, the moves that it could make there. */
   private readonly made = new Map<Plan[number], Set<StoredMove>>();
@@ -76,6 +84,12 @@ export class RoundPlays {
     return this.viewedGame;
   }
 
+  /** The settled run without a move, from which each drawn attack begins. */
+  private get settledView(): Position {
+    this.settledViewed ??= this.viewed.after(this.after([]).turns);
+    return this.settledViewed;
+  }
+
   /** The outcome of these turns. */
   after(turns: readonly Turn[], limits = SETTLE_LIMITS.plain): Position {
     const { hasClocks, endsWhenQuiescent } = this;
@@ -85,6 +99,11 @@ export class RoundPlays {
     // If a run never ends, its beginning shows a failure in fewer steps.
     const bothFail = findFailedDuty(long) !== undefined && findFailedDuty(short) !== undefined;
     return bothFail && long.execution.total >= limits.events ? short : long;
+  }
+
+  /** The run up to the end of this turn, whether or not it has settled. */
+  stopAt(turn: Turn): Position {
+    return this.judged.after([turn]);
   }
 
   /** The outcome of a duty's own play. It is not complete if a move was impossible. */
@@ -103,7 +122,11 @@ export class RoundPlays {
   /** The outcome after each move of each attack, those with fewer moves first. */
   *attacks(): Generator<Position> {
     const queue: Branch[] = [{ turns: this.after([]).turns, plans: this.rules.plans, isPlain: true }];
-    for (const branch of queue) {
+    for (const [place, branch] of queue.entries()) {
+      if (movesIn(branch.turns).length > this.completeMoves) {
+        this.completeMoves++;
+        this.level = { count: queue.length - place, extended: 0, spentBefore: this.spent };
+      }
       const position = this.viewed.after(branch.turns);
       for (const [choices] of branch.plans) if (!this.made.has(choices!)) this.made.set(choices!, new Set());
       for (const move of new Set(branch.plans.flatMap((plan) => plan[0]!))) {
@@ -117,6 +140,38 @@ export class RoundPlays {
           isPlain = false;
         }
       }
+      this.level.extended++;
+    }
+  }
+
+  /** A guess at the work that `attacks` still needs for the plays with one more move than `completeMoves`, in events. */
+  forecast(): number {
+    const { count, extended, spentBefore } = this.level;
+    return extended < FORECAST_BASIS ? 0 : ((this.spent - spentBefore) / extended) * (count - extended);
+  }
+
+  /** The outcome after each move of one attack, whose moves, moments and lengths follow from the seed. */
+  *drawAttack(seed: number): Generator<Position> {
+    const chance = stream(seed, "attack");
+    let draws = 0;
+    const pick = <Item>(items: readonly Item[]) => items[Math.floor(draw(chance, draws++) * items.length)];
+    const timing = { hasClocks: this.hasClocks, isCoarse: false };
+    let turns: readonly Turn[] = [];
+    for (const choices of pick(this.rules.plans) ?? []) {
+      const position = turns.length === 0 ? this.settledView : this.viewed.after(turns);
+      const waysByMove = choices.map((move) => [...scheduleMove(position, move, timing)]);
+      for (const [place, move] of choices.entries())
+        if (waysByMove[place]!.length > 0) this.made.get(choices)?.add(move);
+      const way = pick(pick(waysByMove.filter((ways) => ways.length > 0)) ?? []);
+      const longest = way && this.tryMove(position, way.scheduled, this.limits);
+      if (!way || !longest) return;
+      yield longest;
+      turns = longest.turns;
+      const shorter = pick([true, false]) && pick(shortenFault(way, longest.execution, false));
+      const shortened = shorter && this.tryMove(position, shorter, this.limits);
+      if (!shortened) continue;
+      yield shortened;
+      turns = shortened.turns;
     }
   }
 

@@ -6,11 +6,15 @@ import {
   type AttackOptions,
   type Counterexample,
   reportProgress,
+  type SearchExtent,
   type Survival,
 } from "./attack.ts";
 import { checkDuty } from "./duty.ts";
 import { createGame, type Observer } from "./game.ts";
-import { outlastsPatience } from "./patience.ts";
+import { serializeEdits } from "./name-move.ts";
+import { hasUnansweredRequest, outlastsPatience } from "./patience.ts";
+import { findFailingBeginning, isEndless } from "./plain-run.ts";
+import { measureRun } from "./plays.ts";
 import { findFailedDuty, listFailedChecks, RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
 import { findReachedLimit } from "./run-limits.ts";
@@ -86,6 +90,30 @@ export class Round {
     return this.judge(this.plain);
   }
 
+  /** Null unless the run without a move is too large to be judged, and its beginning fails a check. */
+  judgeBeginning(): Counterexample | null {
+    const beginning = findFailingBeginning(this.played, this.plain);
+    const counterexample = beginning && this.judge(beginning);
+    return counterexample && { ...counterexample, isBeginning: true };
+  }
+
+  /** Whether the run without a move never ends, or leaves a request unanswered although no node has crashed. */
+  get isStuck(): boolean {
+    const { execution } = this.plain;
+    const hasCrash = execution.events.some(({ kind }) => kind === "crash");
+    return isEndless(this.played.start.execution) || (!hasCrash && hasUnansweredRequest(execution));
+  }
+
+  /** `runTrials` has tried all plays with up to this many moves. */
+  get completeMoves(): number {
+    return this.played.completeMoves;
+  }
+
+  /** A guess at the work that `runTrials` still needs for one more move, in events. */
+  forecast(): number {
+    return this.played.forecast();
+  }
+
   /** The result of each play. */
   *runTrials(beginsWithDuties = false): Generator<Counterexample | null> {
     if (!this.hasTrials) return;
@@ -103,14 +131,31 @@ export class Round {
     if (!listsAttacks && this.rules.goal.solution !== undefined) yield this.trySolution();
   }
 
-  reportSurvival(isFinished: boolean, limit: number): Survival {
+  /** For a search that cannot finish: the result of each trial that the author has written, and then of attacks by fixed seeds. */
+  *runSeededTrials(effort: number): Generator<Counterexample | null> {
+    const limit = this.spent + effort;
+    yield* this.tryDuties();
+    if (this.rules.goal.solution !== undefined) yield this.trySolution();
+    const tried = new Set<string>();
+    for (let seed = 1; seed <= effort / measureRun(0) && this.spent < limit; seed++)
+      for (const position of this.played.drawAttack(seed)) {
+        const key = serializeEdits({ edits: position.turns.flatMap(({ edits }) => edits) });
+        if (tried.has(key)) continue;
+        tried.add(key);
+        this.plays++;
+        yield this.judge(position);
+      }
+  }
+
+  reportSurvival(isFinished: boolean, limit: number, seeded?: SearchExtent): Survival {
     const { goal, plans, always, scripted, hasChecks, listsAttacks } = this.rules;
-    const impossible = isFinished && listsAttacks && this.played.findImpossibleMove();
+    const impossible = (isFinished || seeded) && listsAttacks && this.played.findImpossibleMove();
     return {
       kind: "survived",
       tried: { buttons: { plays: 0, moves: 0 }, everything: { plays: this.plays, moves: 0 } },
       moves: Math.max(0, ...plans.map((plan) => plan.length)),
       isFinished,
+      ...(seeded && { seeded }),
       hasTriedSolution: this.hasTriedSolution,
       hasDuty: hasChecks || goal.duty !== undefined || always.length + scripted.length > 0,
       horizonMs: horizonOf(this.played.start) / 1_000,

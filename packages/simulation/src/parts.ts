@@ -60,6 +60,7 @@ export { type Allowed, allowedBy } from "./views/allowed.ts";
 export { casesOf, writtenCases } from "./views/cases.ts";
 export { goalWithChecks } from "./views/checked-goal.ts";
 export { type CheckFailure, type CheckResult, listChecks, unansweredIn } from "./views/checks.ts";
+export { deferRun } from "./runs/defer-run.ts";
 export { shownRunOf } from "./trace/shown-run.ts";
 export type { StoredGoal } from "./views/goal.ts";
 export { guestPatienceMs } from "./clients/guests.ts";

@@ -283,16 +283,18 @@ test.each([
   },
 );
 
-test(
-  "a game whose search cannot finish is called too large, and nothing else",
-  { tags: "deep", timeout: 600_000 },
-  async () => {
-    const { edit, run } = ticketCourse({
-      [solutionFile]: answer("for (let n = 0; n < 12; n++) await put().catch(() => {});"),
-    });
-    edit(lessonFile, "moves: 1", "moves: 6");
-    expect(messagesIn(await run("record"))).toEqual([
-      expect.stringMatching(/^.*the game `tickets` is too large/),
-    ]);
-  },
-);
+test("a game whose search cannot finish is accepted", { tags: "deep", timeout: 600_000 }, async () => {
+  const { edit, run } = ticketCourse({
+    [solutionFile]: answer("for (let n = 0; n < 12; n++) await put().catch(() => {});"),
+  });
+  edit(lessonFile, "moves: 1", "moves: 6");
+  expect(await run("record")).toMatch(/^0 /);
+});
+
+test("a wrong answer that only a second fault breaks gets advice on moves and faults", async () => {
+  const { run } = ticketCourse({
+    [solutionFile]: answer("await put().catch(put).catch(put);"),
+    "a/exercises/buy/wrong-twice.ts": `/** What if the retry is lost too? */\n${solution}`,
+  });
+  expect(await run("record")).toMatch(/wrong answer of `buy` passes[^]*allow more `faults` or `moves`/);
+});

@@ -20,16 +20,12 @@ export function refutationProblem(
   if (broken.length === 0) {
     const untested = findings.filter(({ passes }) => !passes);
     const details = [...new Set(untested.flatMap(({ says }) => says ?? []))];
-    const words = untested.some(({ reason }) => reason === "unfinished search")
-      ? {
-          message: `the game \`${scene.id}\` is too large: the opponent cannot finish its search against ${file}`,
-          hint: "Allow fewer `moves` or `faults` in the goal, or leave a long case unattacked. Each move makes the search about ten times as costly.",
-        }
-      : {
-          message: `the scene \`${scene.id}\` has no move or request that tests ${file}`,
-          hint: "Correct the goal's `faults` and their `between`, so that they fit a message or a node of the run. Or give the scene a request, or a button that works with this answer.",
-        };
-    return placed(lesson, [scene], { at: ["goal"], details, ...words });
+    return placed(lesson, [scene], {
+      at: ["goal"],
+      details,
+      message: `the scene \`${scene.id}\` has no move or request that tests ${file}`,
+      hint: "Correct the goal's `faults` and their `between`, so that they fit a message or a node of the run. Or give the scene a request, or a button that works with this answer.",
+    });
   }
   const details = complaintsWithPlays(broken);
   const runs = broken.flatMap((finding) => runOf(finding) ?? []);
@@ -63,7 +59,11 @@ const hasFault = ({ faults = [], envelopes }: Execution): boolean =>
 const evidenceIn = ({ findings }: Judgment) => findings.map(({ check, says }) => `✓ ${check}: ${says}`);
 
 /** What to say if the opponent cannot refute a wrong answer. */
-export const unrefutedAnswer = (judgment: Judgment) => ({ details: evidenceIn(judgment), isUnrefuted: true });
+export const unrefutedAnswer = (judgment: Judgment) => ({
+  details: evidenceIn(judgment),
+  hint: "Make the scene's checks stricter, or add a case. If the mistake needs another fault or a second one, allow more `faults` or `moves` in the goal.",
+  isUnrefuted: true,
+});
 
 /** The same for the starter. */
 export function unrefutedStarter({ start, solution, scene }: LessonExercise, judgment: Judgment) {

@@ -155,7 +155,7 @@ async function answerProblem(
     : inFile(
         answer,
         `${subject} survives the opponent`,
-        `Allow the attack that breaks it, or ${goal.hasChecks ? "add a check or a case" : "make the duty stricter"}.`,
+        `Allow the \`moves\` and \`faults\` that break it, or ${goal.hasChecks ? "add a check or a case" : "make the duty stricter"}.`,
         details,
       );
 }

@@ -113,11 +113,12 @@ export const sceneMessages = {
       other: "the scene's run and {count} others",
     },
     stoppedEarly: "The opponent stopped early, because another check had failed. Correct that one first.",
-    reachedLimit: {
-      one: "The opponent reached its limit after {count} play, and has not broken this check so far.",
-      other: "The opponent reached its limit after {count} plays, and has not broken this check so far.",
+    completeUpTo: {
+      one: "The search was complete for {count} move.",
+      other: "The search was complete for up to {count} moves.",
     },
-    needFewerPlays: "Code that sends fewer messages and sets fewer timers needs fewer plays.",
+    chosenBySeeds:
+      "There are too many plays to try them all, so the opponent chose {count} of them at random.",
     couldNotMove: "The opponent could not make the move “{move}” against this code.",
     nothingToMove: "No move was possible, so nothing has tested this check.",
     nodesOnlyStart: "The nodes only start, and then nothing happens, so nothing has tested this check.",

@@ -130,7 +130,7 @@ judgeScene(simulateServices({ shop: { "POST /pay": () => pay() }, bank }, { requ
     ["a pause", button('{ pause: "shop", forMs: 5_000 }', 1)],
     ["two pauses", button('{ pause: "bank", forMs: 600 }', 2)],
     ["two delays", button('{ delay: "*", between: ["shop", "bank"], forMs: 600 }', 2)],
-  ])("no answer is blamed if %s outlast it", (_, rules) =>
+  ])("no answer is blamed after %s", (_, rules) =>
     expect(judged(pay(`await ${charge()}`), shop(rules)).passes).toEqual([true, true]),
   );
 
@@ -236,6 +236,48 @@ const run = simulateServices({ app }, { requests: [{ client: "Ann", operation: "
     const [ordinary, loaded] = JSON.parse(evaluate("", code).outputs[0].text).split("; ");
     expect(ordinary).toBe("0.8175981339930166 c322645c-b542-46f9-aeeb-f4e7ef98b837");
     expect(loaded).toMatch(/^\d\.\d+e-\d+ 00000.*00000$/);
+  });
+});
+
+describe("an endless loop", () => {
+  /** Without a guard, the cases would exceed the budget of the cell. */
+  const scene = (bytes = 0) => `const store = { "GET /": () => "x".repeat(${bytes}) };
+const day = (client, latencyMs) =>
+  simulateServices({ app: { "GET /": () => read() }, store }, { requests: [{ client, operation: "GET /" }], latencyMs });
+const cases = Object.fromEntries(["Bob", "Cy", "Di", "Ed", "Flo", "Gus"].map((client) => [client, day(client, 2)]));
+judgeScene(day("Ann", 2).drawn({
+  cases,
+  checks: {
+    "nobody reads nonsense": (_, [{ result }]) => result !== "nonsense",
+    "each read ends": (_, [{ client, result }]) => result !== null || client + " waits in vain.",
+  },
+}));`;
+  const loop = 'async function read() { for (;;) await fetch("http://store/"); }';
+
+  test("is named by the scene's own run, and most cases are never simulated", () => {
+    const { passes, words } = judged(loop, scene());
+    expect(passes).toEqual([false, false]);
+    expect(words[0]).toMatch(/^The opponent stopped early/);
+    expect(words[1]).toMatch(/^Ann waits in vain\./);
+  });
+
+  test("is named by a check even if its run is too large to be judged", () =>
+    expect(judged(loop, scene(500)).words[1]).toMatch(
+      /^Ann waits in vain\. Look for a loop that never ends\./,
+    ));
+
+  test("in a case that was not simulated at once still fails, and such a run can be read", () => {
+    const answer =
+      'async function read(times) { while (times-- > 0) await fetch("http://store/"); return "done"; }';
+    const code = `const day = (times) => simulateServices(
+  { app: { "GET /": () => read(times) }, store: { "GET /": () => 1 } },
+  { requests: [{ client: "Ann", operation: "GET /" }], latencyMs: 1, patienceMs: times > 5_500 ? 100 : 20_000, untilMs: times > 5_500 ? 200 : 21_000 },
+);
+day(5_500);
+const run = day(1);
+const cases = { Endless: day(Infinity) };
+judgeScene(run.drawn({ cases, checks: { ends: (_, [{ result }]) => result === run.history[1].result || "No end." } }));`;
+    expect(judged(answer, code).words[0]).toMatch(/^Endless: No end\./);
   });
 });
 

@@ -58,6 +58,12 @@ export type RunningChain = {
 
 type Begin = <Result>(running: RunningChain, work: Work<Result>, place: number) => Result;
 
+/**
+ * A scene's code simulates its cases before the opponent sees any run, so an answer that loops would flood each of them.
+ * After this many events, they wait until somebody reads them.
+ */
+const EAGER_EVENTS = 10_000;
+
 /** Runs a chain. Each call of `divide` takes its result from `answers`, by position, or calls `begin` if it has none there. */
 export function runChain(
   request: RunRequest,
@@ -139,6 +145,7 @@ function runOnce(
       host.onSeedOffset?.();
       return request.seedOffset ?? 0;
     },
+    defersRuns: () => budget.spent() > EAGER_EVENTS && request.chain.some(({ isNodeMemory }) => isNodeMemory),
   };
   const entryPoints = () => (host.warmRealm ?? host.library).modules(current, divide);
   let hasThrown = false;

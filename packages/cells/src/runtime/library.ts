@@ -14,6 +14,8 @@ export type Meter = {
   failingSeeds?(): readonly number[];
   /** The offset that the tests of answers add to their seeds. It is 0, except in grading with private seeds. */
   seedOffset?(): number;
+  /** Whether further runs of services are simulated only when they are read. */
+  defersRuns?(): boolean;
 };
 
 export type Exports = Readonly<Record<string, unknown>>;

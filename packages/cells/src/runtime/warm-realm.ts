@@ -65,6 +65,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
       left: () => meter.left?.() ?? Infinity,
       failingSeeds: () => meter.failingSeeds?.() ?? [],
       seedOffset: () => meter.seedOffset?.() ?? 0,
+      defersRuns: () => meter.defersRuns?.() ?? false,
     },
     (work) => divide(work),
   );

@@ -118,6 +118,8 @@ export const examples: Notes = {
     "scene.holdsInPlays",
     "scene.ownRunAndOthers",
   ],
+  "The search was complete for up to 2 moves. There are too many plays to try them all, so the opponent chose 400 of them at random.":
+    ["scene.completeUpTo", "scene.chosenBySeeds"],
   "The opponent's moves: Crash A; Restart A.": ["scene.opponentMoves"],
 
   // Moves

@@ -14,7 +14,7 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { checkedOptions, requireNumber } from "@lightcone/simulation/parts";
+import { checkedOptions, deferRun, requireNumber, withoutPrints } from "@lightcone/simulation/parts";
 import type { Answer, Call } from "../calls.ts";
 import { placeInStack } from "../compile/place-in-stack.ts";
 import { hasRealNetwork, protocolOf } from "../define-services.ts";
@@ -120,11 +120,12 @@ export function simulateServices(
     failures: crashRecovery({ f: nodes.length }),
   });
   const until = { timeMs: checked.untilMs ?? lastMs + patienceMs + 1_000 };
-  return simulate(
-    withLabels(protocol),
-    { nodes, model, faults, requests, patienceMs, seed, until },
-    meter,
-  ) as Run<ServiceState, Call | Answer>;
+  const labeled = withLabels(protocol);
+  const settings = { nodes, model, faults, requests, patienceMs, seed, until };
+  const simulateWhole = () => simulate(labeled, settings, meter) as Run<ServiceState, Call | Answer>;
+  if (!meter?.defersRuns?.()) return simulateWhole();
+  const beginning = withoutPrints(() => simulate(labeled, { ...settings, until: { ...until, events: 1 } }));
+  return deferRun(beginning as Run<ServiceState, Call | Answer>, simulateWhole);
 }
 
 function requireIfGiven(options: Options, name: keyof Options, least: number): void {

@@ -16,6 +16,8 @@ export type Meter = {
   failingSeeds?(): readonly number[];
   /** What the tests of answers add to their seeds. It is 0, except in grading with private seeds. */
   seedOffset?(): number;
+  /** Whether further runs of services are simulated only when they are read. @internal */
+  defersRuns?(): boolean;
 };
 
 /** The number of events between two calls of the meter. */
