@@ -178,6 +178,12 @@ describe("partial quorums", () => {
 });
 
 describe("the model", () => {
+  it("takes a whole replication, if its n fits the legs", () => {
+    const legs = drawLegs(profiles.ymmr, 3, { trials: 10, seed: 1 });
+    expect(outcomesOf(legs, { n: 3, r: 1, w: 2 })).toEqual(outcomesOf(legs, { r: 1, w: 2 }));
+    expect(() => outcomesOf(legs, { n: 5, r: 1, w: 2 })).toThrow("the legs are for 3 replicas");
+  });
+
   const legs = drawLegs(profiles["lnkd-ssd"], 3, { trials: 5_000, seed: 7 });
 
   it("a higher R or W never gives fewer fresh reads with the same draws", () => {

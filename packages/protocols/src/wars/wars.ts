@@ -78,9 +78,12 @@ export type Outcomes = {
  * const { reads, writes } = outcomesOf(_legs, { r: 1, w: 3 });
  * ({ readMs: quantileMs(reads, 0.5), writeMs: quantileMs(writes, 0.5) });
  */
-export function outcomesOf(legs: Legs, quorums: Omit<Replication, "n">): Outcomes {
-  const { r, w } = checkedOptions("outcomesOf", quorums, ["r", "w"]);
-  const { n } = legs;
+export function outcomesOf(legs: Legs, quorums: Omit<Replication, "n"> & { readonly n?: number }): Outcomes {
+  const { n = legs.n, r, w } = checkedOptions("outcomesOf", quorums, ["n", "r", "w"]);
+  if (n !== legs.n)
+    throw new Mistake(
+      `outcomesOf got n: ${n}, but the legs are for ${legs.n} replicas. Omit n, or draw other legs.`,
+    );
   checkReplication({ n, r, w });
   const trials = legs.W.length / n;
   const [writes, reads, staleness] = [0, 1, 2].map(() => new Float64Array(trials)) as [
