@@ -208,6 +208,7 @@ const cell = z.object({
   imports: z.optional(z.array(z.string())),
   forbids: z.optional(z.array(z.string())),
   privateNames: z.optional(z.array(z.string())),
+  scene: z.optional(z.string()),
   isNodeMemory: z.optional(z.boolean()),
 }) satisfies z.ZodMiniType<CellSource>;
 

@@ -5,12 +5,15 @@
 import { piecesOf, type LessonIR } from "@lightcone/mdx";
 import {
   toModuleText,
+  createLocalNameFinder,
+  findGlobalNames,
   createNotebook,
   servicesModule,
   usesServices,
   webNames,
   type NotebookCell,
 } from "@lightcone/cells";
+import { toTestId } from "@lightcone/cells/exercises";
 
 export const namesFile = "names.d.ts";
 
@@ -23,63 +26,71 @@ type Home = { readonly module: string; readonly path: string };
  */
 export function lessonNames(lesson: LessonIR, specifierOf: (file: string) => string): Map<string, string> {
   const sources = [
-    ...lesson.exercises.flatMap(({ scene, start, solution, test, finalTest, right, wrong }) => [
-      start,
-      solution,
-      scene === undefined ? test : [],
-      finalTest ?? [],
-      right,
-      wrong,
+    ...lesson.exercises.flatMap(({ id, scene, start, solution, test, finalTest, right, wrong }) => [
+      ...[start, solution, ...right, ...wrong].map((answer) => ({ ...answer, seesAs: id })),
+      ...[scene === undefined ? test : [], finalTest ?? []]
+        .flat()
+        .map((each) => ({ ...each, seesAs: toTestId(id) })),
     ]),
-    ...(lesson.repairs ?? []).flatMap(({ solution, right, wrong }) => [solution ?? [], right, wrong]),
-  ].flat();
-  const { cells } = createNotebook(sources.length === 0 ? [] : piecesOf(lesson));
+    ...(lesson.repairs ?? [])
+      .flatMap(({ solution, right, wrong }) => [solution ?? [], right, wrong].flat())
+      .map((repair) => ({ ...repair, seesAs: repair.file })),
+  ];
+  const notebook = createNotebook(sources.length === 0 ? [] : piecesOf(lesson));
+  const { cells } = notebook;
   const defining = cells.filter(({ shares }) => shares.length > 0);
   const homes = new Map<string, Home>();
   if (usesServices(cells))
     for (const name of webNames) homes.set(name, { module: servicesModule, path: `web.${name}` });
-  for (const cell of defining.toReversed())
-    for (const { name } of cell.shares) homes.set(name, { module: `./${fileOf(cell)}`, path: name });
+  for (const [name, cell] of findGlobalNames(notebook)) homes.set(name, homeOf(name, cell));
+  const findLocalNames = createLocalNameFinder(notebook);
+  const homesFor = (id: string, source: string) =>
+    new Map([
+      ...homes,
+      ...findLocalNames(id, source).map(({ name, cell }) => [name, homeOf(name, cell)] as const),
+    ]);
 
-  const { imports, aliases } = importing([...homes]);
+  const modules = [
+    ...(usesServices(cells) ? [servicesModule] : []),
+    ...defining.map(({ id }) => `./${fileOf(id)}`),
+  ];
   const declarations = [
     ...(lesson.components ? ['/// <reference lib="dom" />'] : []), // an editor adds the components to this project
-    ...imports,
-    ...sources.flatMap(({ file }) => [
+    ...importModules(modules),
+    ...sources.flatMap(({ file, text, seesAs }) => [
       `declare module ${JSON.stringify(specifierOf(file))} {`,
-      ...aliases.map((alias) => `  export ${alias}`),
+      ...aliasNames([...homesFor(seesAs, text)], modules).map((alias) => `  export ${alias}`),
       "}",
     ]),
     "export {};\n",
   ];
   return new Map([
     [namesFile, declarations.join("\n")],
-    ...defining.map((cell) => [fileOf(cell), copyOf(cell, homes)] as const),
+    ...defining.map((cell) => [fileOf(cell.id), copyOf(cell, homesFor(cell.id, cell.source))] as const),
   ]);
 }
 
-const fileOf = ({ id }: NotebookCell) => `cell-${id.replace(".", "_")}.ts`;
+const homeOf = (name: string, cell: string): Home => ({ module: `./${fileOf(cell)}`, path: name });
+
+const fileOf = (id: string) => `cell-${id.replace(".", "_")}.ts`;
 
 /** A copy imports the names that it uses. If copies were augmented too, the compiler would find their exports circular. */
 function copyOf({ id, source, parsed }: NotebookCell, homes: ReadonlyMap<string, Home>): string {
   const used = new Set(parsed.ok ? parsed.cell.references.map(({ name }) => name) : []);
-  const { imports, aliases } = importing([...homes].filter(([name]) => used.has(name)));
+  const names = [...homes].filter(([name]) => used.has(name));
+  const modules = [...new Set(names.map(([, { module }]) => module))];
   return [
     "// @ts-nocheck", // `check` reports the type errors of cells in their lesson, and some cells have them on purpose
     `// A generated copy of "${id}". Edit the original in its lesson.\n`,
     toModuleText(source),
-    ...imports,
-    ...aliases,
+    ...importModules(modules),
+    ...aliasNames(names, modules),
   ].join("\n");
 }
 
+const importModules = (modules: readonly string[]) =>
+  modules.map((module, place) => `import * as home$${place} from "${module}";`);
+
 /** An alias keeps every meaning of a name: value, type and type parameters. */
-function importing(names: readonly (readonly [string, Home])[]) {
-  const modules = [...new Set(names.map(([, { module }]) => module))];
-  return {
-    imports: modules.map((module, place) => `import * as home$${place} from "${module}";`),
-    aliases: names.map(
-      ([name, { module, path }]) => `import ${name} = home$${modules.indexOf(module)}.${path};`,
-    ),
-  };
-}
+const aliasNames = (names: readonly (readonly [string, Home])[], modules: readonly string[]) =>
+  names.map(([name, { module, path }]) => `import ${name} = home$${modules.indexOf(module)}.${path};`);

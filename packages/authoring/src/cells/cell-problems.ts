@@ -46,7 +46,8 @@ const adviceOnChecks = ({ message }: TypeProblem): string | null =>
 function lackOfSolution({ exercises }: LessonIR, { cell, missing }: TypeProblem): Problem | null {
   if (missing === undefined) return null;
   const { owner, member, foundIn, lacksNew } = missing;
-  const exercise = exercises.find(({ id }) => foundIn.includes(answerId(id, "start", "start")));
+  const suspects = exercises.filter(({ id }) => foundIn.includes(answerId(id, "start", "start")));
+  const exercise = suspects.find(({ scene }) => scene === cell) ?? suspects[0];
   const parsed = exercise && parseCell(exercise.solution.text);
   const declared = parsed?.ok && parsed.cell.declares.find(({ name }) => name === owner);
   if (!exercise || !declared) return null;

@@ -9,7 +9,7 @@ export function cellRequests(lesson: LessonIR, cells: Notebook): RunRequest[] {
     const isScene = lesson.exercises.some(({ scene }) => scene === id);
     const chain = (isScene ? createNotebook(pieces) : cells).getChain(id).map((each) => {
       const { source, scene } = pieces.find((piece) => piece.id === each)!;
-      return { id: each, source, ...(scene && { isNodeMemory: true as const }) };
+      return { id: each, source, ...(scene && { scene, isNodeMemory: true as const }) };
     });
     return { chain, seed, budget, ...(sharesData && { sharesData }) };
   });

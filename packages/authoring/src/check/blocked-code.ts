@@ -1,21 +1,29 @@
 /** Code that depends on a mistake is neither checked nor run, because its own messages would only repeat that mistake. */
 import type { LessonExercise, LessonIR } from "@lightcone/mdx";
-import { type Notebook, parseCell } from "@lightcone/cells";
+import { type Notebook, parseCell, type Reference } from "@lightcone/cells";
+import { toTestId } from "@lightcone/cells/exercises";
 import { variantsOf } from "../exercises/answer-problem.ts";
 import { importsAny } from "../execute/with-modules.ts";
 
 export type BlockedCode = ReturnType<typeof trackBlockedCode>;
 
 /** At first, only the code that imports a broken module is blocked. An id belongs to an input, a cell or a solution. */
-export function trackBlockedCode({ cells }: Notebook, brokenModules: readonly string[] = []) {
+export function trackBlockedCode({ cells, findDefiners }: Notebook, brokenModules: readonly string[] = []) {
   const blocked = new Set<string>();
   const lostNames = new Set<string>();
   const declared = new Set(cells.flatMap(({ shares }) => shares.map(({ name }) => name)));
 
-  function affects(source: string): boolean {
+  /** The source sees the names that the cell or the test `user` sees. */
+  function affects(source: string, user = ""): boolean {
     if (importsAny(source, brokenModules)) return true;
     const parsed = lostNames.size === 0 ? null : parseCell(source);
-    return parsed?.ok === true && parsed.cell.references.some(({ name }) => lostNames.has(name));
+    return parsed?.ok === true && parsed.cell.references.some((use) => isLost(user, use));
+  }
+
+  /** A repeated name is lost only for the code that means a blocked definition. */
+  function isLost(user: string, use: Reference): boolean {
+    const definers = findDefiners(user, use);
+    return lostNames.has(use.name) && (definers.length === 0 || definers.some((id) => blocked.has(id)));
   }
 
   /** A cell that cannot be parsed may define any of its words that has no other definition. */
@@ -26,7 +34,9 @@ export function trackBlockedCode({ cells }: Notebook, brokenModules: readonly st
 
   /** Blocks these cells, and all that use their names. */
   function add(ids: readonly string[]): void {
-    const added = cells.filter(({ id, source }) => !blocked.has(id) && (ids.includes(id) || affects(source)));
+    const added = cells.filter(
+      ({ id, source }) => !blocked.has(id) && (ids.includes(id) || affects(source, id)),
+    );
     for (const { id, source, parsed, shares } of added) {
       blocked.add(id);
       for (const name of parsed.ok ? shares.map((each) => each.name) : guessNames(source))
@@ -37,7 +47,7 @@ export function trackBlockedCode({ cells }: Notebook, brokenModules: readonly st
 
   const isJudgeable = (exercise: LessonExercise) =>
     ![exercise.id, exercise.scene].some((id) => id !== undefined && blocked.has(id)) &&
-    !sourcesOf(exercise).some(({ text }) => affects(text));
+    !sourcesOf(exercise).some(({ text }) => affects(text, toTestId(exercise.id)));
 
   add([]);
   return {

@@ -101,7 +101,7 @@ describe("check", () => {
     ]);
   });
 
-  test("reports names with two definitions, cells that need each other, and cells that cannot be parsed", () => {
+  test("reports ambiguous names, cells that need each other, and cells that cannot be parsed", () => {
     expect(linesOf.get("broken-names")).toEqual([
       "✗ broken-names  3 problems",
       "",
@@ -109,11 +109,11 @@ describe("check", () => {
       "  Also at content/lessons/broken-names/lesson.mdx:15:11.",
       "  Move `c`, or what it needs, into a cell of its own, or join these cells.",
       "",
-      'content/lessons/broken-names/lesson.mdx:14:7  `a` is already defined in cell "first".',
-      "  Rename it here, for example to `a2`, or to `_a` to keep it inside this cell.",
-      "",
       "content/lessons/broken-names/lesson.mdx:19:1  A cell has no exports.",
       "  Remove `export`: other cells can already use every name that this cell declares at its top level.",
+      "",
+      'content/lessons/broken-names/lesson.mdx:23:1  `a` is ambiguous here, because the cells "first" and "second" each define it.',
+      "  Give the one that you mean a name of its own, such as `a2`, or define `a` in this cell.",
     ]);
   });
 

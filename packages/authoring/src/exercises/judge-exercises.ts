@@ -37,13 +37,15 @@ export const asidesOf = ({ exercises }: LessonIR): readonly Aside[] =>
   exercises.flatMap((exercise) => [
     // The test of a scene is a copy of its cell.
     ...(exercise.scene ? [] : [{ id: toTestId(exercise.id), source: exercise.test.text }]),
-    ...(exercise.finalTest ? [{ id: finalTestId(exercise), source: exercise.finalTest.text }] : []),
+    ...(exercise.finalTest
+      ? [{ id: finalTestId(exercise), source: exercise.finalTest.text, seesAs: toTestId(exercise.id) }]
+      : []),
     ...variantsOf(exercise)
       .filter(({ role }) => role !== "solution")
-      .map((variant) => ({ id: variantId(exercise, variant), source: variant.text })),
+      .map((variant) => ({ id: variantId(exercise, variant), source: variant.text, seesAs: exercise.id })),
   ]);
 
-/** Finds syntax errors in answers and tests, and names of theirs that clash with those of cells. */
+/** Finds syntax errors in answers and tests, and names in them that are ambiguous or belong to inputs. */
 export function exerciseSyntaxProblems(lesson: LessonIR): Problem[] {
   return lesson.exercises.flatMap((exercise) =>
     variantsOf(exercise).flatMap((variant) => {

@@ -65,8 +65,8 @@ const fileOf = (lesson: LessonIR) => posix.join(recordingsFolder(lesson), "check
 const pathOf = ({ course }: Setting, lesson: LessonIR) => course.pathOf(fileOf(lesson));
 
 async function checksumOf({ course, libraryHash }: Setting, lesson: LessonIR, texts: RecordedTexts) {
-  const drills = (lesson.drills ?? []).map(({ id, source }) => ({ id, source }));
-  const code = [...piecesOf(lesson), ...asidesOf(lesson), ...drills];
+  const others = [...asidesOf(lesson), ...(lesson.drills ?? [])].map(({ id, source }) => ({ id, source }));
+  const code = [...piecesOf(lesson), ...others];
   const { scripts = {} } = withModules({ chain: code, seed: 0, budget: 0 }, await modulesOf(course));
   const sharing = lesson.cells.filter(({ sharesData }) => sharesData).map(({ id }) => id);
   return sha256(

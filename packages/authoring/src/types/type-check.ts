@@ -2,7 +2,14 @@ import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
 import { missingAnnotations } from "@lightcone/mdx/lenient-types";
 import { consoleDeclaration, webGlobalTypes } from "@lightcone/mdx/web-globals";
-import { declareGlobals, toModuleText, type Notebook, usesServices } from "@lightcone/cells";
+import {
+  createLocalNameFinder,
+  declareGlobals,
+  importLocalNames,
+  toModuleText,
+  type Notebook,
+  usesServices,
+} from "@lightcone/cells";
 import { findCourse } from "../course/course-files.ts";
 import { adviceFor } from "./type-advice.ts";
 import { type MissingMember, missingMember } from "./missing-member.ts";
@@ -31,7 +38,12 @@ export type TypeProblem = {
 };
 
 /** Code that can use the names of all cells but defines none for them, such as another answer to an exercise. */
-export type Aside = { readonly id: string; readonly source: string };
+export type Aside = {
+  readonly id: string;
+  readonly source: string;
+  /** The id of the cell or the test whose names it sees, if that is not its own. */
+  readonly seesAs?: string;
+};
 
 /**
  * Finds the type errors of a notebook. Its cells can import whatever a file in `folder` can import. They form the same virtual
@@ -71,12 +83,14 @@ function typeCheckWith(cache: ResultCache | undefined, errorsIn: typeof allError
     // With relative paths, the compiler would find no modules and therefore no errors. It writes all paths with slashes.
     const folder = resolve(relative).replaceAll(sep, "/");
     const modules = modulesOf(notebook, asides, folder);
-    const globals = (hasServices?: boolean) =>
-      declareGlobals(notebook, null, (id) => `./cell-${id}.ts`, hasServices);
+    const globals = (hasServices?: boolean) => declareGlobals(notebook, null, specifierOf, hasServices);
+    const findLocalNames = createLocalNameFinder(notebook);
+    const textOf = ({ id, source, seesAs = id }: Module) =>
+      toModuleText(source) + importLocalNames(findLocalNames(seesAs, source), specifierOf);
     const files = new Map([
       [posix.join(folder, "provided.d.ts"), provided],
       [globalsPath(folder), globals()],
-      ...modules.map(({ path, source }) => [path, toModuleText(source)] as const),
+      ...modules.map((module) => [module.path, textOf(module)] as const),
     ]);
     const own = entriesOf(findCourse(folder) ?? folder);
     const key = { types: [...files], own: [...own] };
@@ -126,11 +140,13 @@ function withoutLostTypes(problems: readonly TypeProblem[], notebook: Notebook):
 
 const globalsPath = (folder: string) => posix.join(folder, "globals.ts");
 
+const specifierOf = (cell: string) => `./cell-${cell}.ts`;
+
 type Module = Aside & { readonly path: string };
 
 const modulesOf = ({ cells }: Notebook, asides: readonly Aside[], folder: string): readonly Module[] => [
   ...cells.map(({ id, source }) => ({ id, source, path: posix.join(folder, `cell-${id}.ts`) })),
-  ...asides.map(({ id, source }, place) => ({ id, source, path: posix.join(folder, `aside-${place}.ts`) })),
+  ...asides.map((aside, place) => ({ ...aside, path: posix.join(folder, `aside-${place}.ts`) })),
 ];
 
 /** The type errors of these modules of a program. */

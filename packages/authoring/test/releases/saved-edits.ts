@@ -41,9 +41,9 @@ function requestFor(
   cell: LessonIR["cells"][number],
 ): RunRequest {
   const chain = edited.getChain(cell.id).map((id) => {
-    const { source, privateNames } = edited.cells.find((each) => each.id === id)!;
+    const { source, privateNames, scene } = edited.cells.find((each) => each.id === id)!;
     const isNodeMemory = lesson.exercises.some((exercise) => exercise.id === id && exercise.scene);
-    return { id, source, privateNames, ...(isNodeMemory && { isNodeMemory }) };
+    return { id, source, privateNames, scene, ...(isNodeMemory && { isNodeMemory }) };
   });
   return { chain, seed: cell.seed, budget: cell.budget };
 }

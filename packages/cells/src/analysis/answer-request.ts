@@ -52,14 +52,14 @@ export function createAnswerRequest(
   const { seed, budget, id, imports, forbids } = exercise;
   const { cells, getChain } = createAnswerNotebook(pieces, exercise, answer);
   const chain = orderForJudging(getChain, id).map((each) => {
-    const { source, privateNames } = cells.find((cell) => cell.id === each)!;
+    const { source, privateNames, scene } = cells.find((cell) => cell.id === each)!;
     return {
       id: each,
       source,
       ...(privateNames.length > 0 && { privateNames }),
       ...(each === id && imports && { imports }),
       ...(each === id && forbids && { forbids }),
-      ...(pieces.some((piece) => piece.id === each && piece.scene) && { isNodeMemory: true as const }),
+      ...(scene && { scene, isNodeMemory: true as const }),
     };
   });
   return { chain, seed, budget };

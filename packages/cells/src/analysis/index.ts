@@ -19,7 +19,13 @@ export type { NotebookWarning } from "./warnings.ts";
 export { type Wrapper, wrapOutput } from "./wrap-output.ts";
 export { servicesModule } from "./module-names.ts";
 export { declareWebNames, usesServices, webNames } from "./web-names.ts";
-export { declareGlobals, toModuleText } from "./modules.ts";
+export {
+  createLocalNameFinder,
+  declareGlobals,
+  findGlobalNames,
+  importLocalNames,
+  toModuleText,
+} from "./modules.ts";
 export { createInputCell, toInputId, parseInputId, type Input, type InputValue } from "./inputs.ts";
 export {
   createAnswerNotebook,

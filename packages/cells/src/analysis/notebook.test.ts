@@ -90,17 +90,34 @@ describe("dependencies", () => {
 });
 
 describe("problems", () => {
-  test("[NB-5] a second definition of a name is a problem, which names the first cell and suggests an unused name", () => {
-    expect(of("first: const step = 1", "second: \nfunction step() {}", "third: let step2").problems).toEqual([
+  test("[NB-5] cells may repeat a name that no other cell uses", () => {
+    const book = of("first: const step = 1; step", "second: function step() {}; step()");
+    expect(book.problems).toEqual([]);
+    expect(book.getChain("second")).toEqual(["second"]);
+  });
+
+  test("[NB-5] an ambiguous use is one problem, which names the cells and suggests an unused name", () => {
+    const book = of(
+      "first: const step = 1",
+      "second: function step() {}",
+      "third: let step2;\n1 + step + step",
+    );
+    expect(book.problems).toEqual([
       {
-        kind: "duplicate",
-        cell: "second",
+        kind: "ambiguous",
+        cell: "third",
         line: 2,
-        column: 10,
-        message: '`step` is already defined in cell "first".',
-        hint: "Rename it here, for example to `step3`, or to `_step` to keep it inside this cell.",
+        column: 5,
+        message: '`step` is ambiguous here, because the cells "first" and "second" each define it.',
+        hint: "Give the one that you mean a name of its own, such as `step3`, or define `step` in this cell.",
       },
     ]);
+    expect(book.getChain("third")).toEqual(["first", "second", "third"]);
+  });
+
+  test("[NB-5] an ambiguous use closes no cycle", () => {
+    const { problems } = of("a: const x = y", "b: const x = 1", "c: const y = x");
+    expect(problems.map(({ kind, cell }) => `${kind} ${cell}`)).toEqual(["ambiguous c"]);
   });
 
   test("[NB-6] a cell cannot assign to another cell's name", () => {

@@ -1,4 +1,5 @@
 /** Finds out whether a rename has changed what the code means. */
+import type { Use } from "./definitions.ts";
 import { findScope, createScope, type Scope } from "./names.ts";
 import { createNotebook } from "./notebook.ts";
 import type { CellText } from "./private-names.ts";
@@ -29,16 +30,12 @@ export function findRenameConflict(
 }
 
 function describeCells(cells: readonly CellText[]): (Fact[] | null)[] {
-  const definers = new Map<string, string>();
-  for (const { id, shares } of createNotebook(cells).cells)
-    for (const { name, kind } of shares)
-      for (const meaning of kind === "both" ? ["value", "type"] : [kind])
-        if (!definers.has(`${meaning} ${name}`)) definers.set(`${meaning} ${name}`, id);
-  return cells.map(({ source }) => {
+  const { findDefiners } = createNotebook(cells);
+  return cells.map(({ id, source }) => {
     const program = tryParse(source);
     return program instanceof Error
       ? null
-      : [...describeUses(program, definers), ...describeMembers(program)];
+      : [...describeUses(program, (use) => findDefiners(id, use)), ...describeMembers(program)];
   });
 }
 
@@ -53,13 +50,13 @@ function tryParse(source: string): Node | Error {
 const findErrorLine = (source: string) => (tryParse(source) as { loc?: { line?: number } }).loc?.line ?? 1;
 
 /** For each use of a name, the scope or the other cell that declares it. A scope with fewer names has merged two of them. */
-function describeUses(program: Node, definers: ReadonlyMap<string, string>): Fact[] {
+function describeUses(program: Node, findDefiners: (use: Use) => readonly string[]): Fact[] {
   const facts: Fact[] = [];
   visit(program, createScope(null, findScopeNames(program)), (node, meaning, scope) => {
     const declaringScope = findScope(getName(node), meaning, scope);
     const text =
       declaringScope === null
-        ? `cell ${definers.get(`${meaning} ${getName(node)}`) ?? ""}`
+        ? `cell ${findDefiners({ name: getName(node), meaning }).join()}`
         : `scope ${countOuterScopes(declaringScope)} with ${declaringScope.kinds.size} names`;
     facts.push({ text, line: node.loc.start.line });
   });

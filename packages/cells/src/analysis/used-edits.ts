@@ -10,10 +10,11 @@ import { sliceStatements } from "./statements.ts";
  * can take the place of all other edits.
  */
 export function findUsedEdits(
-  { cells, getChain }: Notebook,
+  notebook: Notebook,
   originals: ReadonlyMap<string, string>,
   id: string,
 ): string[] {
+  const { cells, getChain } = notebook;
   const edited = cells.filter((cell) => originals.has(cell.id));
   const chain = getChain(id);
   const used = new Set(originals.has(id) ? [id] : []);
@@ -21,7 +22,7 @@ export function findUsedEdits(
   const buildsOnEdit = (other: string) =>
     chain.includes(other) && getChain(other).some((each) => used.has(each));
   while (used.size < edited.length) {
-    const names = collectUsedNames(cells, [id, ...used]);
+    const names = collectUsedNames(notebook, [id, ...used]);
     const next = edited
       .filter((cell) => !used.has(cell.id))
       .find((cell) => changesAnyName(cell, originals.get(cell.id)!, names) || buildsOnEdit(cell.id));
@@ -31,15 +32,26 @@ export function findUsedEdits(
   return edited.map((cell) => cell.id).filter((each) => used.has(each));
 }
 
+/** For each name, the cells whose definitions are used. */
+type UsedNames = ReadonlyMap<string, ReadonlySet<string>>;
+
 /** The names of other cells whose values these cells use, directly or indirectly. */
-function collectUsedNames(cells: readonly NotebookCell[], ids: readonly string[]): ReadonlySet<string> {
-  const names = new Set(cells.flatMap(({ id, parsed }) => (ids.includes(id) ? listFreeValues(parsed) : [])));
-  for (const name of names) {
-    const parsed = cells.find(({ shares }) => shares.some((shared) => shared.name === name))?.parsed;
-    if (!parsed?.ok) continue;
-    const uses = sliceStatements(parsed.cell.statements, [name]).flatMap((statement) => statement.uses);
-    for (const free of listFreeValues(parsed)) if (uses.includes(free)) names.add(free);
+function collectUsedNames({ cells, findDefiners }: Notebook, ids: readonly string[]): UsedNames {
+  const names = new Map<string, Set<string>>();
+  function follow(user: string, name: string): void {
+    const definers = names.get(name) ?? new Set();
+    names.set(name, definers);
+    for (const definer of findDefiners(user, { name, meaning: "value" })) {
+      if (definers.has(definer)) continue;
+      definers.add(definer);
+      const { parsed } = cells.find(({ id }) => id === definer)!;
+      if (!parsed.ok) continue;
+      const uses = sliceStatements(parsed.cell.statements, [name]).flatMap((statement) => statement.uses);
+      for (const free of listFreeValues(parsed)) if (uses.includes(free)) follow(definer, free);
+    }
   }
+  for (const { id, parsed } of cells)
+    if (ids.includes(id)) for (const name of listFreeValues(parsed)) follow(id, name);
   return names;
 }
 
@@ -49,14 +61,13 @@ const listFreeValues = (parsed: ParsedCell): string[] =>
     : [];
 
 /** Whether an edit has changed the code behind any of these names. */
-function changesAnyName(
-  { parsed, shares }: NotebookCell,
-  original: string,
-  names: ReadonlySet<string>,
-): boolean {
+function changesAnyName({ id, parsed, shares }: NotebookCell, original: string, names: UsedNames): boolean {
   const written = parseCell(original);
+  // If the cell has a value with this name, only the uses of that value count.
+  const isShared = (name: string) => shares.some((each) => each.name === name && each.kind !== "type");
+  const isUsed = (name: string) => (isShared(name) ? names.get(name)?.has(id) === true : names.has(name));
   const selectNames = (declarations: readonly Declaration[]) =>
-    declarations.map(({ name }) => name).filter((name) => names.has(name));
+    declarations.map(({ name }) => name).filter(isUsed);
   if (!parsed.ok || !written.ok) return selectNames(shares).length > 0;
   const now = sliceStatements(parsed.cell.statements, selectNames(shares));
   const before = sliceStatements(written.cell.statements, selectNames(written.cell.declares));

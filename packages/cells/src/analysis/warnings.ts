@@ -1,4 +1,4 @@
-import { resolveReference, type Definitions } from "./definitions.ts";
+import { indexScenes, resolveReference, type Definitions, type NotebookCell } from "./definitions.ts";
 import { parseTree } from "./habits/tree.ts";
 import { parseInputId } from "./inputs.ts";
 import { parseCell } from "./parse-cell.ts";
@@ -14,18 +14,25 @@ export type NotebookWarning = CellProblem & {
   readonly isLost?: boolean;
 };
 
-/** Explains to the reader which cells use which definition of a name. */
-export const warnAboutPrivateNames = (
+/** Explains to the reader which cells use which definition of a name. A name that a scene keeps to itself needs no explanation. */
+export function warnAboutPrivateNames(
   names: ReadonlyMap<string, readonly PrivateName[]>,
+  cells: readonly NotebookCell[],
   definitions: Definitions,
-): NotebookWarning[] =>
-  [...names].flatMap(([cell, own]) =>
-    own.map(({ declaration: { name, line, column }, rival }): NotebookWarning => {
+): NotebookWarning[] {
+  const scenes = indexScenes(cells);
+  const isUsed = (name: string) =>
+    cells.some(({ parsed }) => parsed.ok && parsed.cell.references.some((use) => use.name === name));
+  const needsWarning = ({ declaration, rival }: PrivateName) =>
+    rival === null || !scenes.has(rival) || isUsed(declaration.name);
+  return [...names].flatMap(([cell, own]) =>
+    own.filter(needsWarning).map(({ declaration: { name, line, column }, rival }): NotebookWarning => {
       const message = `This cell has its own \`${name}\`. Other cells use ${describeDefinition(name, rival)}.`;
       const hint = `To use yours in other cells too, rename it, for example to \`${suggestUnusedName(name, definitions)}\`.`;
       return { cell, name, line, column, message, hint };
     }),
   );
+}
 
 /** The uses of names that were local in the lesson's code of a cell, and now refer to another cell. */
 export function warnAboutLostNames(
@@ -42,7 +49,7 @@ export function warnAboutLostNames(
   );
   return firstUses.flatMap((use) => {
     const { name, line, column } = use;
-    const definition = resolveReference(use, definitions);
+    const definition = resolveReference(id, use, definitions);
     if (definition === null || shared.includes(name) || !declares(original, name)) return [];
     const message = `This cell does not define \`${name}\` here, so it uses ${describeDefinition(name, definition.cell)}.`;
     return [

@@ -31,6 +31,25 @@ function run(answer, { table = usualTable, isNodeMemory = true, scene = sceneWit
 const counter = "let count = 0;\nasync function visit() { return ++count; }";
 const ownCounts = [{ kind: "value", text: '"1 2 1 1, 1 2 1 1"' }];
 
+test("two scenes in one chain each get the function and the variable of their own exercise", () => {
+  const chain = [
+    {
+      id: "two",
+      source: "const count = 20; const visit = () => count;",
+      scene: "second",
+      isNodeMemory: true,
+    },
+    { id: "one", source: counter, scene: "first", isNodeMemory: true },
+    { id: "first", source: 'const shop = { "POST /visits": async () => 10 * (await visit()) + count };' },
+    {
+      id: "second",
+      source: sceneWith('{ "POST /visits": async () => visit() + count + (await shop["POST /visits"]()) }'),
+    },
+  ];
+  const result = executeChain({ chain, seed: 1, budget: 1_000 }, { library, realm: globalThis });
+  expect(result).toMatchObject({ error: null, outputs: [{ text: '"51 62 51 51, 51 62 51 51"' }] });
+});
+
 test.each([
   ["a variable", counter],
   ["a set", "const seen = new Set(); const visit = () => seen.add(seen.size).size;"],

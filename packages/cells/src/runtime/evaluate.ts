@@ -138,10 +138,10 @@ function runCells(prepared: PreparedRealm, given: readonly Prepared[], context: 
   const memory =
     marks === null && bindings === null ? (warmRealm?.memory(cells, seed, context.setting) ?? null) : null;
   const above = countHeaderLines(realm);
-  const defined = new Map<string, unknown>();
-  const share = ({ shares }: Prepared, names: Names) => {
-    for (const [name, value] of Object.entries(names)) if (shares(name)) defined.set(name, value);
-  };
+  /** The values of the cells that have run, by the cell's id and the name. */
+  const defined = new Map<string, ReadonlyMap<string, unknown>>();
+  const share = ({ transpiled }: Prepared, names: Names) =>
+    void defined.set(transpiled.id, new Map(Object.entries(names)));
   const fail = (failure: Failure, frame: Frame | null, place: number): CellError => {
     const cell = cells[frame?.cell ?? place] ?? cells[place]!;
     const { line, column } = toSourcePosition(frame, above, cell.transpiled);
@@ -186,7 +186,12 @@ function runCells(prepared: PreparedRealm, given: readonly Prepared[], context: 
       ["console", createConsole(isLast ? null : transpiled.id)],
       ["show", isLast ? outputs.show : createShow(transpiled.id)],
     ]);
-    const scope = buildScope(transpiled, [imported, defined, provided, bindings ?? new Map()]);
+    const scope = buildScope(transpiled, [
+      imported,
+      collectUsedValues(cell, defined),
+      provided,
+      bindings ?? new Map(),
+    ]);
     if (bindings !== null) scope.set(helperName, bindings.get(helperName));
     scope.set(watchName, watchLoop);
     const nodeMemory = nodeMemories[place] ?? null;
@@ -239,6 +244,19 @@ function attempt<Value>(run: () => Value): Outcome<Value> {
   } catch (thrown) {
     return { thrown };
   }
+}
+
+/** The values that a cell takes from earlier cells. */
+function collectUsedValues(
+  { transpiled, findDefiner }: Prepared,
+  defined: ReadonlyMap<string, ReadonlyMap<string, unknown>>,
+): ReadonlyMap<string, unknown> {
+  const values = new Map<string, unknown>();
+  for (const { name } of transpiled.cell.references) {
+    const names = defined.get(findDefiner(name) ?? "");
+    if (names?.has(name)) values.set(name, names.get(name));
+  }
+  return values;
 }
 
 /** The value of each name that the cell imports or uses. If several sources have a name, the first one counts. */

@@ -60,7 +60,10 @@ describe("a chain", () => {
   });
 
   test.each([
-    [["const a = 1", "const a = 2"], 'name in b at 1:7: `a` is already defined in cell "a".'],
+    [
+      ["const a = 1", "const a = 2", "1 + a"],
+      'name in c at 1:5: `a` is ambiguous here, because the cells "a" and "b" each define it.',
+    ],
     [["let a = 1", "a = 2"], 'name in b at 1:1: `a` belongs to cell "a": another cell cannot assign to it.'],
     [
       ["const a = b", "const b = a"],

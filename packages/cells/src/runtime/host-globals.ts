@@ -21,17 +21,15 @@ export function checkHostGlobals(
   answer: string,
   realm: Realm,
 ): CellError | null {
-  const isDefined = (name: string) =>
-    bindings?.has(name) === true ||
-    cells.some(
-      ({ transpiled, shares }) => shares(name) && transpiled.cell.declares.some((each) => each.name === name),
-    );
   const references = cells
-    .map(({ transpiled }) => transpiled)
-    .filter(({ id }) => (answer === labAnswer ? isOfLabAnswer(id) : id === answer))
-    .flatMap(({ id, cell }) => cell.references.map((reference) => ({ ...reference, cell: id })));
+    .filter(({ transpiled: { id } }) => (answer === labAnswer ? isOfLabAnswer(id) : id === answer))
+    .flatMap(({ transpiled: { id, cell }, findDefiner }) =>
+      cell.references
+        .filter(({ name }) => bindings?.has(name) !== true && findDefiner(name) === undefined)
+        .map((reference) => ({ ...reference, cell: id })),
+    );
   const use = references.find(
-    ({ name, meaning }) => meaning === "value" && name in realm && !portable.has(name) && !isDefined(name),
+    ({ name, meaning }) => meaning === "value" && name in realm && !portable.has(name),
   );
   if (use === undefined) return null;
   return {

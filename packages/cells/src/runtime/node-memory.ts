@@ -121,7 +121,11 @@ export function openNodeMemory(
   return {
     cell: { ...cell, transpiled },
     hooks,
-    unbox: (other) => unboxVariables(other, boxed),
+    unbox: (other) =>
+      unboxVariables(
+        other,
+        boxed.filter((name) => usesValue(other, cell, name)),
+      ),
     evaluate(run, inputs) {
       const first = evaluateFirst(run);
       if (helper === undefined) return first;
@@ -144,9 +148,8 @@ export function openNodeMemory(
   };
 }
 
-function unboxVariables(cell: Prepared, boxed: readonly string[]): Prepared {
+function unboxVariables(cell: Prepared, names: readonly string[]): Prepared {
   const { transpiled } = cell;
-  const names = boxed.filter((name) => transpiled.cell.references.some((use) => use.name === name));
   if (names.length === 0) return cell;
   const { code, changes } = unboxNames(transpiled.code, names);
   return { ...cell, transpiled: replaceCode(transpiled, code, changes) };
@@ -202,14 +205,14 @@ function readTopLevel(code: string): TopLevel {
 }
 
 /** The names of the cell's values that later cells use. */
-function findUsedNames(later: readonly Prepared[], cell: Prepared): string[] {
-  const references = new Set(
-    later.flatMap(({ transpiled }) => transpiled.cell.references.map(({ name }) => name)),
-  );
-  return cell.transpiled.cell.declares
-    .filter(({ name, kind }) => kind !== "type" && cell.shares(name) && references.has(name))
-    .map(({ name }) => name);
-}
+const findUsedNames = (later: readonly Prepared[], cell: Prepared): string[] =>
+  cell.transpiled.cell.declares
+    .map(({ name }) => name)
+    .filter((name) => later.some((user) => usesValue(user, cell, name)));
+
+const usesValue = (user: Prepared, definer: Prepared, name: string): boolean =>
+  user.transpiled.cell.references.some((use) => use.name === name) &&
+  user.findDefiner(name) === definer.transpiled.id;
 
 /** Takes the place of a function or an object that could not be made, and throws the reason at each use. */
 function createThrowingPlaceholder(kind: object, error: unknown): object {

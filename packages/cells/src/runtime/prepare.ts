@@ -19,8 +19,8 @@ export type Prepared = {
   readonly imported: ReadonlyMap<string, unknown>;
   /** Its imports of the course's own modules, which are linked when these have run. */
   readonly ownImports: readonly Import[];
-  /** Whether other cells can use this name of the cell. */
-  shares(name: string): boolean;
+  /** The id of the cell whose value this cell means by a name; undefined for a global. */
+  findDefiner(this: void, name: string): string | undefined;
   readonly isNodeMemory?: boolean;
 };
 
@@ -37,7 +37,8 @@ export function prepare(
   const forCells = Object.fromEntries(
     Object.entries(entryPoints).filter(([name]) => !namesForTests.includes(name)),
   );
-  const problem = createNotebook(chain).problems[0];
+  const { problems, findDefiners } = createNotebook(chain);
+  const [problem] = problems;
   if (problem !== undefined) {
     const { kind, ...rest } = problem;
     return { error: { kind: kind === "syntax" ? "syntax" : "name", ...rest } };
@@ -57,12 +58,11 @@ export function prepare(
     const others = imports.filter((statement) => !ownImports.includes(statement));
     const linked = link(source.id, others, parseTestId(source.id) === null ? forCells : entryPoints, names);
     if (!linked.ok) return { error: linked.error };
-    const shares = (name: string) => source.privateNames?.includes(name) !== true;
     cells.push({
       transpiled: result.transpiled,
       imported: linked.scope,
       ownImports,
-      shares,
+      findDefiner: (name) => findDefiners(source.id, { name, meaning: "value" })[0],
       isNodeMemory: source.isNodeMemory === true,
     });
   }

@@ -4,8 +4,10 @@
 export type CellSource = {
   readonly id: string;
   readonly source: string;
-  /** Names that it defines only for itself, because other cells use another definition. */
+  /** Names that it neither gives to other cells nor takes from them. */
   readonly privateNames?: readonly string[] | undefined;
+  /** For an answer: the id of the scene that its exercise names, which sees its names first. @internal */
+  readonly scene?: string | undefined;
   /** The only modules that it may import; missing if it may import all. */
   readonly imports?: readonly string[] | undefined;
   /** The course's modules that do not exist for this cell, although other cells of the chain may import them. @internal */

@@ -102,7 +102,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
       lastRuns.delete(chain);
       lastRuns.set(chain, now);
       if (lastRuns.size > mostChains) lastRuns.delete(lastRuns.keys().next().value!);
-      return createMemory(cells, before, now);
+      return createMemory(before, now);
     },
   };
 }
@@ -120,12 +120,9 @@ function findSharedStart(earlier: LatestRun | null, run: LatestRun | null): Reme
   return shared;
 }
 
-function createMemory(cells: readonly Prepared[], before: Remembered, now: Map<string, Known>): Memory {
-  const definedBy = new Map<string, string>();
-  for (const { transpiled, shares } of cells)
-    for (const { name } of transpiled.cell.declares) if (shares(name)) definedBy.set(name, transpiled.id);
-  const listDependencies = ({ transpiled }: Prepared) =>
-    transpiled.cell.references.map(({ name }) => definedBy.get(name) ?? null);
+function createMemory(before: Remembered, now: Map<string, Known>): Memory {
+  const listDependencies = ({ transpiled, findDefiner }: Prepared) =>
+    transpiled.cell.references.map(({ name }) => findDefiner(name) ?? null);
   const unchanged = new Set<string>();
   return {
     recall(prepared) {

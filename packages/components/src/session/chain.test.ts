@@ -18,11 +18,12 @@ test("a syntax error prevents the runs of dependent cells, and its place is repo
   expect(chainFor(notebook, broken, "alone")).toMatchObject({ cells: [{ id: "alone" }] });
 });
 
-test("an error about a name with two definitions names the other cell", () => {
+test("an error about an ambiguous name names the cells that define it", () => {
   const twice = [...cells, { id: "again", source: "const a = 2;" }];
-  const chain = chainFor(notebook, twice, "again");
-  expect(chain).toMatchObject({ error: { kind: "name", cell: "again", line: 1, column: 7 } });
-  expect(chain).toHaveProperty("error.message", expect.stringContaining('"numbers"'));
+  expect(chainFor(notebook, twice, "again").error).toBeNull();
+  const chain = chainFor(notebook, twice, "sum");
+  expect(chain).toMatchObject({ error: { kind: "name", cell: "sum", line: 1, column: 1 } });
+  expect(chain).toHaveProperty("error.message", expect.stringContaining('"numbers" and "again"'));
 });
 
 test("finds the ancestors of all cells", () => {

@@ -25,7 +25,7 @@ export type Chain = {
 
 /**
  * What to run for a cell. The lesson's code takes the place of the edits that it does not use. Errors in how the cells fit
- * together, such as two definitions of one name, are reported first.
+ * together, such as an ambiguous name, are reported first.
  */
 export function chainFor(notebook: Notebook | WrittenOrder, seen: readonly SeenSource[], id: string): Chain {
   if ("ancestors" in notebook) return writtenChain(notebook, seen, id);
@@ -44,8 +44,11 @@ export function chainFor(notebook: Notebook | WrittenOrder, seen: readonly SeenS
 }
 
 function writtenChain({ ancestors }: WrittenOrder, seen: readonly SeenSource[], id: string): Chain {
-  const sources = new Map(seen.map((cell) => [cell.id, cell.source]));
-  const cells = [...ancestors[id]!, id].map((each) => ({ id: each, source: sources.get(each)! }));
+  const byId = new Map(seen.map((cell) => [cell.id, cell]));
+  const cells = [...ancestors[id]!, id].map((each) => {
+    const { source, scene } = byId.get(each)!;
+    return { id: each, source, ...(scene && { scene }) };
+  });
   return { cells, error: null, edits: [] };
 }
 
@@ -63,11 +66,12 @@ function editsUsedBy(
 
 /** The source of a cell, with the names that it keeps to itself. */
 function sourceAt(related: Related, cells: readonly SeenSource[], place: number): CellSource {
-  const { id, source, imports, forbids } = cells[place]!;
+  const { id, source, scene, imports, forbids } = cells[place]!;
   const { privateNames } = related.cells[place]!;
   return {
     id,
     source,
+    ...(scene && { scene }),
     ...(imports && { imports }),
     ...(forbids && { forbids }),
     ...(privateNames.length > 0 && { privateNames }),
@@ -115,10 +119,10 @@ const mostRecent = 8;
 
 /** How cells depend on one another. They are parsed again only if something other than input values changed. */
 function relate({ createNotebook }: Notebook, cells: readonly SeenSource[]): Related {
-  const isSame = ({ id, source, original }: SeenSource, place: number) => {
+  const isSame = ({ id, source, original, scene }: SeenSource, place: number) => {
     const now = cells[place]!;
     const isSameCode = now.source === source && now.original === original;
-    return now.id === id && (isSameCode || parseInputId(id) !== null);
+    return now.id === id && now.scene === scene && (isSameCode || parseInputId(id) !== null);
   };
   const known = recent.find((each) => each.cells.length === cells.length && each.cells.every(isSame));
   if (known !== undefined) return known.related;

@@ -12,6 +12,8 @@ export type SeenSource = {
   readonly id: string;
   readonly source: string;
   readonly original?: string | undefined;
+  /** For an answer: the id of the scene that its exercise names. */
+  readonly scene?: string | undefined;
   /** The page has no solution that could take the place of this answer. */
   readonly isGraded?: boolean;
   /** The cell that sees this answer is its scene, which runs it whatever the reader has changed. */
@@ -33,8 +35,9 @@ export function sourcesSeenBy(
   const exercise = id === null ? null : parseTestId(id);
   if (exercise !== null) return judgedSources(cells, state, exercise);
   const view = asSeenBy(state, id ?? "");
-  const pieces = withoutTests(cells).map(({ id: own, source }) => ({
+  const pieces = withoutTests(cells).map(({ id: own, source, scene }) => ({
     id: own,
+    scene,
     source: state.cells[own]?.source ?? source,
     accepted: id === null ? undefined : acceptedSource(view, own),
     original: view.references[own]?.solution ?? source,
@@ -58,7 +61,11 @@ export const sourcesAsWritten = (
   { references, inputs }: Pick<LessonState, "references" | "inputs">,
 ): readonly SeenSource[] => [
   ...Object.values(inputs).map((input) => createInputCell(input)),
-  ...withoutTests(cells).map(({ id, source }) => ({ id, source: references[id]?.solution ?? source })),
+  ...withoutTests(cells).map(({ id, source, scene }) => ({
+    id,
+    source: references[id]?.solution ?? source,
+    ...(scene && { scene }),
+  })),
 ];
 
 /**
@@ -69,19 +76,12 @@ function judgedSources(cells: readonly SeenSource[], state: LessonState, exercis
   const answer = state.cells[exercise]!.source;
   const { source: test } = cells.find(({ id }) => parseTestId(id) === exercise)!;
   const uses = gradedAnswers(state, exercise);
-  const sources = sourcesAsWritten(cells, state).map(({ id, source }) =>
-    id === exercise
-      ? {
-          id,
-          source: answer,
-          original: source,
-          imports: state.references[id]?.imports,
-          forbids: state.references[id]?.forbids,
-        }
-      : Object.hasOwn(uses, id)
-        ? { id, source: uses[id]!, original: source }
-        : { id, source },
-  );
+  const sources = sourcesAsWritten(cells, state).map((cell) => {
+    const { id, source: original } = cell;
+    const { imports, forbids } = state.references[id] ?? {};
+    if (id === exercise) return { ...cell, source: answer, original, imports, forbids };
+    return Object.hasOwn(uses, id) ? { ...cell, source: uses[id]!, original } : cell;
+  });
   return insertTest(sources, exercise, test);
 }
 

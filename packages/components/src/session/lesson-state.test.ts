@@ -113,7 +113,7 @@ describe("a cell with new dependencies", () => {
     cell: "alone",
     line: 1,
     column: 7,
-    message: '`a` is already defined in cell "numbers".',
+    message: "`a` is already an input of the lesson.",
     hint: null,
   };
 

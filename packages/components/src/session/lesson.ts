@@ -94,15 +94,16 @@ export function withAnswers(
   cells: readonly LessonCell[],
   exercises: readonly ExerciseData[],
 ): readonly LessonCell[] {
-  const answers = exercises.map(({ id, title, start, seed, budget, position }): LessonCell => {
+  const answers = exercises.map(({ id, title, start, seed, budget, position, scene }): LessonCell => {
     const declared = { expectThrows: null, expectError: null };
-    return { id, title, source: start, seed, budget, position, ...declared };
+    return { id, title, source: start, seed, budget, position, ...declared, ...(scene && { scene }) };
   });
   return [...cells, ...answers]
     .sort((a, b) => a.position.line - b.position.line)
     .flatMap((cell) => {
       const exercise = answers.includes(cell) && exercises.find(({ id }) => id === cell.id);
       if (!exercise) return [cell];
-      return [cell, { ...cell, id: toTestId(cell.id), source: exercise.test }];
+      const { scene: _, ...answer } = cell;
+      return [cell, { ...answer, id: toTestId(cell.id), source: exercise.test }];
     });
 }

@@ -31,10 +31,10 @@ export function recordedEnding(
   const { need } = view;
   if (need !== undefined && (need.error !== null || need.chain.some((other) => !ids.includes(other))))
     return null;
-  const written = new Map(sourcesAsWritten(cells, view.seen).map((cell) => [cell.id, cell.source]));
-  const chain = ids.map((each) => ({ id: each, source: sourceIn(view, each)! }));
+  const written = new Map(sourcesAsWritten(cells, view.seen).map((cell) => [cell.id, cell]));
+  const chain = ids.map((each) => ({ ...written.get(each), id: each, source: sourceIn(view, each)! }));
   const isAsWritten = chain.every(
-    (cell) => parseInputId(cell.id) !== null || cell.source === written.get(cell.id),
+    (cell) => parseInputId(cell.id) !== null || cell.source === written.get(cell.id)?.source,
   );
   return isAsWritten ? { result: choice.result, chain } : null;
 }

@@ -1,7 +1,7 @@
 /** The page does not have the solution of a graded exercise. The student's answer takes its place, so other code may use only the starter's names. */
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
 import type { LessonExercise } from "../model/exercises.ts";
-import { clashesOfStarter, type Code, usesOfSolutionOnlyNames } from "./starter-names.ts";
+import { clashesOfStarter, type Code, codeOfCell, usesOfSolutionOnlyNames } from "./starter-names.ts";
 
 /**
  * Finds the code of a lesson that would not work in the page without the solutions of its graded exercises.
@@ -27,9 +27,7 @@ export function gradedProblems(
     const inStart = clashesOfStarter(exercise, cells, exercises);
     if (inStart.length > 0) return scene === undefined ? inStart : []; // `namedSceneProblems` has reported them
     const elsewhere = [
-      ...cells
-        .filter((cell) => cell.id !== scene)
-        .map(({ source, position }) => ({ file, text: source, firstLine: position.line })),
+      ...cells.filter((cell) => cell.id !== scene).map((cell) => codeOfCell(file, cell, exercises)),
       ...others.flatMap((other) => [other.start, other.solution, ...writtenTest(other)]),
     ];
     return [
@@ -40,7 +38,8 @@ export function gradedProblems(
 }
 
 /** The test of a scene is a copy of its cell. */
-const writtenTest = ({ scene, test }: LessonExercise) => (scene === undefined ? [test] : []);
+const writtenTest = (exercise: LessonExercise): Code[] =>
+  exercise.scene === undefined ? [{ ...exercise.test, exercise }] : [];
 
 function secretUses(exercise: LessonExercise, users: readonly Code[], home: string): LessonProblem[] {
   return usesOfSolutionOnlyNames(exercise, users).map(({ name, ...place }) => ({

@@ -48,7 +48,7 @@ test("an answer keeps the names of the scene and of its globals to itself", () =
   const answer = "const vote = 1, voters = 0, run = 0;";
   const { chain } = createAnswerRequest(piecesOf(lesson), exerciseTest(exercise), answer);
   expect(chain).toEqual([
-    { id: "vote", source: answer, privateNames: ["voters", "run"], isNodeMemory: true },
+    { id: "vote", source: answer, privateNames: ["voters", "run"], scene: "election", isNodeMemory: true },
     { id: "vote/test", source: exercise.test.text },
   ]);
   expect(createNotebook(chain).problems).toEqual([]);

@@ -6,6 +6,7 @@ import type { LessonCell, LessonProblem } from "../model/ir.ts";
 import {
   clashesOfStarter,
   type Code,
+  codeOfCell,
   firstUses,
   namesIn,
   usesOfSolutionOnlyNames,
@@ -68,14 +69,17 @@ function problemsWithNames(exercise: LessonExercise, code: LessonCode): LessonPr
   const { id, scene } = exercise;
   const { file, cells, exercises } = code;
   if (scene === undefined) return [];
-  const pieces = [...cells, ...exercises.map((each) => ({ id: each.id, source: each.solution.text }))];
+  const pieces = [
+    ...cells,
+    ...exercises.map((each) => ({ id: each.id, source: each.solution.text, scene: each.scene })),
+  ];
   const related = createNotebook(pieces);
   // Such code has its own problems, and its dependencies are unknown.
   if (related.problems.length > 0) return [];
   const chain = related.getChain(scene);
   const users = cells
     .filter((cell) => chain.includes(cell.id))
-    .map(({ source, position }) => ({ file, text: source, firstLine: position.line }));
+    .map((cell) => codeOfCell(file, cell, exercises));
   if (!chain.includes(id)) {
     const [use] = usesOfStarterOnlyNames(exercise, users);
     if (use) return [missingInSolution(exercise, use.name)];

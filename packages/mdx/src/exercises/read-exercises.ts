@@ -162,6 +162,7 @@ function usersOf(
     const answers = exercises.map((one) => ({
       id: one.id,
       source: (one === unsolved ? one.start : one.solution).text,
+      scene: one.scene,
       position: one.position,
     }));
     return createNotebook(

@@ -53,8 +53,10 @@ function cellReader(canImport: CanImport) {
     const base = section.replace(/^[\d-]+(?=[a-z])/, "").replace(/[^a-z\d]+/g, "-");
     let id = base;
     for (let copy = 2; cells.some((cell) => cell.id === id); copy++) id = `${base}-${copy}`;
-    if (createNotebook([...cells, { id, source }]).problems.length > 0) {
-      // An earlier cell has one of its names. In a block they are private, so no example can continue this one.
+    const related = createNotebook([...cells, { id, source }]);
+    const names = related.cells.flatMap(({ shares }) => shares.map(({ name }) => name));
+    if (related.problems.length > 0 || new Set(names).size < names.length) {
+      // An earlier cell has one of its names, so a later use would be ambiguous. In a block they are private, so no example can continue this one.
       const end = source.length - code.length + (imports.at(-1)?.end ?? 0);
       const block = `{\n${source
         .slice(end)

@@ -54,6 +54,8 @@ export type LessonCell = {
   readonly recordsChoices?: true;
   /** The text reads `cells.ID`, so the outputs also have the cell's values as data. */
   readonly sharesData?: true;
+  /** In a page, an answer is a cell too. This is the id of the scene that its exercise names. */
+  readonly scene?: string | undefined;
   /** The first line of the code (not of the fence) in the MDX file. */
   readonly position: Position;
 };

@@ -109,7 +109,7 @@ const withoutExercises = (text: string, { exercises }: LessonIR) =>
       : exerciseText(exercise, task.trim(), isNeeded(exercise, exercises));
   });
 
-/** Two cells cannot define the same names. So if other code needs the solution, the starter code is only a listing. */
+/** Other cells cannot use a name that two cells define. So if other code needs the solution, the starter code is only a listing. */
 function exerciseText(
   { id, title, seed, budget, start, solution, usedBy }: LessonExercise,
   task: string,

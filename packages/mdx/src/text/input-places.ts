@@ -14,10 +14,10 @@ import type { LessonCell, LessonExercise, LessonInput } from "../model/ir.ts";
 export function placeInputs(
   inputs: readonly LessonInput[],
   cells: readonly LessonCell[],
-  exercises: readonly Pick<LessonExercise, "id" | "solution">[],
+  exercises: readonly Pick<LessonExercise, "id" | "solution" | "scene">[],
 ): readonly LessonInput[] {
   if (inputs.length === 0) return inputs;
-  const answers = exercises.map(({ id, solution }) => ({ id, source: solution.text }));
+  const answers = exercises.map(({ id, solution, scene }) => ({ id, source: solution.text, scene }));
   const related = createNotebook([...inputs.map((input) => createInputCell(input)), ...cells, ...answers]);
   return inputs.map((input) => {
     const dependents = related.getDependents(toInputId(input.name));

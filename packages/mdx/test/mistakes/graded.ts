@@ -36,10 +36,10 @@ export const graded: readonly Mistake[] = [
       "lessons/clocks/exercises/vote/test.ts:1:25 only the solution of the graded exercise `vote` defines `most`, and students do not see it — Define it in start.ts too, or move it into the test.",
   },
   {
-    name: "initial code of a graded exercise with a name of a cell",
-    broken: exercise({ "start.ts": "const size = 1;\n" }, withCell("const size = 2;")),
-    fixed: exercise({ "start.ts": "const _size = 1;\n" }, withCell("const size = 2;")),
+    name: "a name that only the starter has, and that other code takes from a cell",
+    broken: exercise({ "start.ts": "const size = 1;\n", "test.ts": "size;\n" }, withCell("const size = 2;")),
+    fixed: exercise({ "start.ts": "const size = 1;\n" }, withCell("const size = 2;")),
     message:
-      'lessons/clocks/exercises/vote/start.ts:1:7 `size` is already defined in cell "later". — Rename it here, for example to `size2`, or to `_size` to keep it inside this cell.',
+      "lessons/clocks/exercises/vote/start.ts:1:7 the starter defines `size`, but with the solution, other code uses the one in `later` — Rename it here, or define it in solution.ts too.",
   },
 ];

@@ -15,10 +15,11 @@ export type Piece = {
  * breaks no other cell.
  */
 export const getVisibleSources = (pieces: readonly Piece[], id: string) =>
-  pieces.map(({ id: each, source, accepted = source, original }) => ({
+  pieces.map(({ id: each, source, accepted = source, original, scene }) => ({
     id: each,
     source: each === id ? source : accepted,
     ...(original !== undefined && { original }),
+    ...(scene !== undefined && { scene }),
   }));
 
 /** Inserts the test of the exercise `id` after its answer. */

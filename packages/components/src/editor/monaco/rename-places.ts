@@ -1,4 +1,12 @@
-import { findRenameConflict, parseInputId, createNotebook, parseCell } from "@lightcone/cells";
+import {
+  createLocalNameFinder,
+  findGlobalNames,
+  findRenameConflict,
+  type Notebook,
+  parseInputId,
+  createNotebook,
+  parseCell,
+} from "@lightcone/cells";
 import { toOffset, toPlace, type Place } from "@lightcone/cells/patterns";
 import type { CellSource } from "../../session/result.ts";
 import type { typescript } from "./load-monaco.ts";
@@ -52,15 +60,16 @@ export async function renameEdits(
 
   // Other cells see a shared name through an alias, which the language service treats as a name of its own.
   const name = source.slice(own.start, own.start + own.length);
-  const shared = createNotebook(cells).cells.flatMap((cell) =>
-    cell.shares.map((declared) => ({ cell, ...declared })),
-  );
-  const definition = shared.find((each) => each.name === name);
-  if (definition !== undefined) {
-    const ends = [
-      [fileOf(definition.cell.id), toOffset(definition.cell.source, definition)],
-      [`${folder}/globals.ts`, virtualFiles(cells)["globals.ts"]!.indexOf(` ${name} = `) + 1],
-    ] as const;
+  const notebook = createNotebook(cells);
+  const shared = notebook.cells.flatMap((cell) => cell.shares.map((declared) => ({ cell, ...declared })));
+  for (const definition of shared.filter((each) => each.name === name)) {
+    const { id } = definition.cell;
+    const ends: (readonly [file: string, offset: number])[] = [
+      [fileOf(id), toOffset(definition.cell.source, definition)],
+      ...listImportedUses(notebook, id, name).map(({ cell, offset }) => [fileOf(cell), offset] as const),
+    ];
+    if (findGlobalNames(notebook).get(name) === id)
+      ends.push([`${folder}/globals.ts`, virtualFiles(cells)["globals.ts"]!.indexOf(` ${name} = `) + 1]);
     if (
       ends.some(([file, offset]) =>
         found.some(({ fileName, textSpan }) => fileName === file && textSpan.start === offset),
@@ -112,6 +121,19 @@ export async function renameEdits(
       !parseCell(cell.source).ok,
   );
   return unread === undefined ? edits : `Cell “${unread.id}” has a syntax error. Correct it first.`;
+}
+
+/** The first use in each cell whose module imports this definition, because the global name has another one. */
+function listImportedUses(notebook: Notebook, definer: string, name: string) {
+  const findLocalNames = createLocalNameFinder(notebook);
+  return notebook.cells.flatMap(({ id, source, parsed }) => {
+    const isImported = findLocalNames(id, source).some(
+      (local) => local.name === name && local.cell === definer,
+    );
+    const use =
+      parsed.ok && isImported ? parsed.cell.references.find((each) => each.name === name) : undefined;
+    return use === undefined ? [] : [{ cell: id, offset: toOffset(source, use) }];
+  });
 }
 
 function applyEdits(cell: CellSource, edits: readonly RenameEdit[]): CellSource {

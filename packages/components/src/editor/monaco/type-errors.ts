@@ -2,7 +2,7 @@ import { missingAnnotations } from "@lightcone/mdx/lenient-types";
 import type { Project, TypeProblem } from "../../ui/editor.ts";
 import { watchForPauses } from "../pauses.ts";
 import { monaco, startMonaco, type typescript } from "./load-monaco.ts";
-import { folderOf } from "./virtual-files.ts";
+import { folderOf, withLocalNames } from "./virtual-files.ts";
 import { openProject } from "./virtual-project.ts";
 
 export { downloadLibrary } from "./load-monaco.ts";
@@ -17,7 +17,7 @@ export async function typeErrorsOf(project: Project, cell: string, source: strin
   // Each check has its own file, because the language service remembers files by name and version.
   // It lies beside the cell's file, so that imports of a lab's supplied files work.
   const uri = monaco.Uri.parse(`${folderOf(project.slug)}/${cell}.check-${++checks}.ts`);
-  const model = monaco.editor.createModel(source, "typescript", uri);
+  const model = monaco.editor.createModel(withLocalNames(project.cells(), cell, source), "typescript", uri);
   try {
     const service = await virtual.currentService(uri);
     // After a syntax error, the compiler only guesses what the code means.

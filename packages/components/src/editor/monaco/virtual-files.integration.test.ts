@@ -1,10 +1,10 @@
 import { missingAnnotations } from "@lightcone/mdx/lenient-types";
 import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { toOffset, toPlace } from "@lightcone/cells/patterns";
 import { renameEdits } from "./rename-places.ts";
-import { compilerOptions, folderOf, virtualFiles } from "./virtual-files.ts";
+import { compilerOptions, folderOf, virtualFiles, withLocalNames } from "./virtual-files.ts";
 
 const { TypeScriptWorker } = await importBundled<typeof Monaco>(
   "monaco-editor/languages/features/typescript/tsWorker",
@@ -16,14 +16,15 @@ const entryPoint = {
 };
 
 /** The language service of Monaco's worker, with the files that it would see. */
-function open(sources: Readonly<Record<string, string>>) {
-  const cells = Object.entries(sources).map(([id, source]) => ({ id, source }));
+function open(sources: Readonly<Record<string, string>>, scenes: Readonly<Record<string, string>> = {}) {
+  const cells = Object.entries(sources).map(([id, source]) => ({ id, source, scene: scenes[id] }));
   const folder = folderOf("lesson");
   const file = (id: string) => `${folder}/${id}.ts`;
   const texts = [
     ...Object.entries(entryPoint),
     ...Object.entries(virtualFiles(cells)).map(([path, text]) => [`${folder}/${path}`, text] as const),
     ...cells.map(({ id, source }) => [file(id), source] as const), // the texts in the editors
+    ...cells.map(({ id, source }) => [file(`${id}.check`), withLocalNames(cells, id, source)] as const),
   ];
   const extraLibs = Object.fromEntries(texts.map(([path, content]) => [path, { content, version: 1 }]));
   const worker = new TypeScriptWorker({ getMirrorModels: () => [] }, { compilerOptions, extraLibs });
@@ -173,4 +174,39 @@ test("a rename may take a name that is used elsewhere, but not in a cell with a 
   expect(await open({ ...sources, b: "[1].map((n) => n * rate" }).rename("a", "rate", "n")).toMatch(
     /syntax error/,
   );
+});
+
+describe("two exercises that define the same names", () => {
+  const sources = {
+    one: "type Price = number; const pay = (): Price => 1;",
+    first: "const orders: Price[] = [pay() * 2];",
+    two: 'type Price = string; const pay = (): Price => "two";',
+    second: "const orders: Price[] = [pay().trim()]; const routes = { pay };",
+    later: "routes.pay().trim(); orders2;",
+  };
+  const scenes = { one: "first", two: "second" };
+
+  test("each scene has the types of its own exercise", async () => {
+    const { problems, typeOf } = open(sources, scenes);
+    for (const id of ["one", "first", "two", "second", "second.check"])
+      expect(await problems(id), id).toEqual([]);
+    expect(await problems("later")).toEqual(["TS2304"]);
+    expect(await typeOf("second", "orders")).toContain("string[]");
+  });
+
+  test("a rename changes only one exercise and its scene", async () => {
+    const { rename } = open(sources, scenes);
+    for (const id of ["one", "first"])
+      expect(await rename(id, "pay", "buy")).toEqual({
+        ...sources,
+        one: sources.one.replace("pay", "buy"),
+        first: sources.first.replace("pay", "buy"),
+      });
+    for (const id of ["two", "second"])
+      expect(await rename(id, "pay", "buy")).toEqual({
+        ...sources,
+        two: sources.two.replace("pay", "buy"),
+        second: "const orders: Price[] = [buy().trim()]; const routes = { pay: buy };",
+      });
+  });
 });

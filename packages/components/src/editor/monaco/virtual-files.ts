@@ -1,4 +1,10 @@
-import { declareGlobals, toModuleText, createNotebook } from "@lightcone/cells";
+import {
+  createLocalNameFinder,
+  createNotebook,
+  declareGlobals,
+  importLocalNames,
+  toModuleText,
+} from "@lightcone/cells";
 import type { CellSource } from "../../session/result.ts";
 
 /** The folder of a lesson on the editor's virtual disk. */
@@ -10,10 +16,29 @@ export const folderOf = (slug: string) => `file:///lesson/${slug}`;
  * the others, and its own names take precedence.
  */
 export function virtualFiles(cells: readonly CellSource[]): Record<string, string> {
-  const modules = cells.map(({ id, source }) => [`modules/${id}.ts`, toModuleText(source)] as const);
-  const globals = declareGlobals(createNotebook(cells), null, (id) => `./modules/${id}.ts`);
+  const notebook = createNotebook(cells);
+  const findLocalNames = createLocalNameFinder(notebook);
+  const modules = cells.map(({ id, source }) => {
+    const imports = importLocalNames(findLocalNames(id, source), (cell) => `./${cell}.ts`);
+    return [`modules/${id}.ts`, toModuleText(source) + imports] as const;
+  });
+  // The text in an editor cannot get imports. But a module sees its own exports, which another file can add to.
+  const augmentations = cells.flatMap(({ id, source }, place) =>
+    findLocalNames(id, source).flatMap(({ name, cell }) => [
+      `import * as ${name}$${place} from ${JSON.stringify(specifierOf(cell))};`,
+      `declare module ${JSON.stringify(`./${id}.ts`)} { export import ${name} = ${name}$${place}.${name}; }`,
+    ]),
+  );
+  const globals = [declareGlobals(notebook, null, specifierOf), ...augmentations].join("\n");
   return { ...Object.fromEntries(modules), "globals.ts": globals };
 }
+
+/** A source for a file beside those of the editors, which sees the same names as the cell `id`. */
+export function withLocalNames(cells: readonly CellSource[], id: string, source: string): string {
+  return source + importLocalNames(createLocalNameFinder(createNotebook(cells))(id, source), specifierOf);
+}
+
+const specifierOf = (cell: string) => `./modules/${cell}.ts`;
 
 /**
  * The compiler options of the editor. They accept all that `lightcone check` accepts, and the newer methods

@@ -7,3 +7,8 @@ test("a name from the root collides only with another meaning", () => {
   );
   expect(separateNames(sources).map(({ renamed }) => Object.keys(renamed))).toEqual([[], [], ["crash"]]);
 });
+
+test("a repeated name gets a number in the later cell, which would change the functions of the earlier one", () => {
+  const sources = ["const n = 1; const f = () => n;", "const n = 2; n + f();"];
+  expect(separateNames(sources).map(({ source }) => source)).toEqual([sources[0], "const n2 = 2; n2 + f();"]);
+});

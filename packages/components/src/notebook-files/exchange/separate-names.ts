@@ -8,20 +8,22 @@ export type Separated = {
 };
 
 /**
- * On the page, imports and names like `_x` belong to one cell. In Jupyter, all cells share them, so a later cell would change
+ * On the page, imports, repeated names and names like `_x` belong to one cell. In Jupyter, all cells share them, so a later cell would change
  * what the functions of an earlier one use. This function renames those that would collide.
  */
 export function separateNames(sources: readonly string[]): readonly Separated[] {
   const effort = someEffort();
   const fresh = freshNames(sources);
   const cells = sources.map((source) => namesOf(source, effort));
-  const shared = cells.flatMap((cell) => cell?.declares ?? []).filter(({ name }) => !name.startsWith("_"));
-  /** What each name means in Jupyter. */
-  const meanings = new Map(shared.map(({ name }) => [name, "shared"]));
+  /** What each name means in Jupyter. The first cell that shares a name keeps it. */
+  const meanings = new Map<string, string>();
+  for (const [place, cell] of cells.entries())
+    for (const { name } of cell?.declares ?? [])
+      if (!name.startsWith("_") && !meanings.has(name)) meanings.set(name, `${place}`);
   return sources.map((original, place) => {
     const { declares = [], imports = [] } = cells[place] ?? {};
     const own = [
-      ...declares.filter(({ name }) => name.startsWith("_")).map(({ name }) => [name, `${place}`] as const),
+      ...declares.map(({ name }) => [name, `${place}`] as const),
       ...imports.flatMap(({ module, names }) =>
         names.map(({ local, imported }) => [local, meaningOf(imported, module)] as const),
       ),

@@ -1,4 +1,4 @@
-import { parseCell, type Declaration, type NotebookCell } from "@lightcone/cells";
+import { parseCell, type Declaration, type Notebook } from "@lightcone/cells";
 import { seedCall } from "./seeded-random.ts";
 
 export type ProjectCell = {
@@ -7,6 +7,8 @@ export type ProjectCell = {
   readonly source: string;
   /** The lesson's own code, if the reader may have changed the cell. */
   readonly original?: string | undefined;
+  /** For an answer: the id of the scene that its exercise names. */
+  readonly scene?: string | undefined;
   /** The seed of `Math.random` in this cell. Without it, the cell gets Node's own random numbers. */
   readonly seed?: number | undefined;
 };
@@ -15,18 +17,22 @@ export type ProjectCell = {
  * Makes a file from a cell: it imports the names that other cells define, shows its last expression and exports its
  * own names. A cell with a syntax error stays as it is.
  */
-export function cellFile({ id, title, source, seed }: ProjectCell, cells: readonly NotebookCell[]): string {
+export function cellFile(
+  { id, title, source, seed }: ProjectCell,
+  { cells, findDefiners }: Notebook,
+): string {
   const heading = title === null ? "" : `${commentOf(title)}\n`;
   const parsed = parseCell(source);
   if (!parsed.ok) return `${heading}${source}\n`;
   const { declares, imports, references, lastExpression } = parsed.cell;
   const local = new Set(imports.flatMap(({ names }) => names.map((name) => name.local)));
+  // Of an ambiguous name, the first definition counts.
+  const findDefiner = (name: string) =>
+    references.filter(named(name)).flatMap((use) => findDefiners(id, use))[0];
   const lines = cells
-    .filter((other) => other.id !== id)
+    .filter((other) => other.parsed.ok)
     .map((other) => {
-      const used = definedFirstBy(other, cells).filter(
-        ({ name }) => !local.has(name) && references.some((reference) => reference.name === name),
-      );
+      const used = other.shares.filter(({ name }) => !local.has(name) && findDefiner(name) === other.id);
       const names = used.map(({ name, kind }) => (kind === "type" ? `type ${name}` : name));
       return names.length === 0 ? "" : `import { ${names.join(", ")} } from "./${other.id}.ts";\n`;
     });
@@ -50,13 +56,6 @@ const named =
   (name: string) =>
   (other: { readonly name: string }): boolean =>
     other.name === name;
-
-/** The names that this cell is the first to define: the first definition counts. */
-function definedFirstBy(cell: NotebookCell, cells: readonly NotebookCell[]): readonly Declaration[] {
-  const before = cells.slice(0, cells.indexOf(cell));
-  const isKnown = ({ name }: Declaration) => before.some(({ shares }) => shares.some(named(name)));
-  return cell.parsed.ok ? cell.shares.filter((declaration) => !isKnown(declaration)) : [];
-}
 
 /** The source with a call of `show` around its last expression, since the page shows that value under the cell. */
 function shown(source: string, last: { readonly start: number; readonly end: number } | null, show: string) {

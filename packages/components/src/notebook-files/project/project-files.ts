@@ -44,7 +44,7 @@ export function projectFiles(
   lesson: ProjectLesson,
   modules: Readonly<Record<string, string>>,
 ): Record<string, string> {
-  const { cells } = createNotebook(lesson.cells);
+  const notebook = createNotebook(lesson.cells);
   const ids = lesson.cells.map(({ id }) => id).filter((id) => parseInputId(id) === null);
   const sources = Object.entries(modules).filter(([path]) => path.startsWith(packages));
   const own = courseModules(modules);
@@ -66,7 +66,7 @@ export function projectFiles(
     "tsconfig.json": tsconfigFile,
     "deno.json": denoFile([...library.map(([path]) => path), ...Object.keys(own.files)], own.dependencies),
     "main.ts": mainFile(ids),
-    ...Object.fromEntries(lesson.cells.map((cell) => [`cells/${cell.id}.ts`, cellFile(cell, cells)])),
+    ...Object.fromEntries(lesson.cells.map((cell) => [`cells/${cell.id}.ts`, cellFile(cell, notebook)])),
     ...own.files,
     [rootPath]: generateRootSource(
       sourceModules.filter((home) => `node_modules/${home}/index.ts` in modules),

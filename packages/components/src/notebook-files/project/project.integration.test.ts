@@ -81,6 +81,16 @@ test("a project with services declares their globals, and says that they run onl
   expect(files["README.md"]).toContain("do not run here");
 });
 
+test("a scene imports a repeated name from its own exercise", () => {
+  const cells = [
+    { id: "one", title: null, source: "const pay = 1;", scene: "first" },
+    { id: "two", title: null, source: "const pay = 2;", scene: "second" },
+    { id: "second", title: null, source: "pay;" },
+  ];
+  const file = projectFiles({ slug: "steps", cells }, {})["cells/second.ts"];
+  expect(file.match(/import \{ pay .*/g)).toEqual(['import { pay } from "./two.ts";']);
+});
+
 describe("a lesson as a project", () => {
   let folder: string;
   const run = (tool: string, ...words: readonly string[]) =>

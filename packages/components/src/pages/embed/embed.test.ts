@@ -65,6 +65,12 @@ describe("the part of a lesson in an embed", () => {
     };
     const withScene = embedsOf({ cells, inputs, exercises: [repair] });
 
+    test("the scene has its own exercise, although an earlier one defines the same name", () => {
+      const earlier = { ...common("earlier", 25), start: "", solution: "const quorum = 0;" };
+      const part = embedsOf({ cells, inputs, exercises: [earlier, repair] })("result");
+      expect(part.cells).toMatchObject([{ id: "majority", scene: "result" }, { id: "result" }]);
+    });
+
     test("the scene has the starter, and what the starter needs", () => {
       const part = withScene("result");
       expect(part.cells.map(({ source }) => source)).toEqual([repair.start, "quorum + 1;"]);

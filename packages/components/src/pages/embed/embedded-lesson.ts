@@ -34,7 +34,8 @@ export function embedsOf({ cells, inputs, exercises }: WholeLesson): (id: string
     const answers = exercises.map(
       ({ id, title, start, solution, scene, seed, budget, position }): LessonCell => {
         const source = scene === cell ? start : solution;
-        return { id, title, source, seed, budget, position, expectThrows: null, expectError: null };
+        const declared = { expectThrows: null, expectError: null };
+        return { id, title, source, seed, budget, position, ...declared, ...(scene && { scene }) };
       },
     );
     const all = [...cells, ...answers].sort((one, other) => one.position.line - other.position.line);

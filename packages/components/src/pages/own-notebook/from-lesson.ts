@@ -11,6 +11,7 @@ import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { inBrowser } from "../../session/saved-work/places.ts";
 import { newId, put } from "../../session/saved-work/versions.ts";
 import { contentOf } from "../../session/own-notebook/draft.ts";
+import { withDistinctNames } from "./distinct-names.ts";
 import { pageAddress, savedHash } from "./routes.ts";
 import { storedText, versionOf } from "../../session/own-notebook/stored.ts";
 import { load } from "../../session/loading/loader.ts";
@@ -22,7 +23,8 @@ let presses = 0;
 /** Saves a new notebook and goes there. With `cell` null, it has the whole lesson. Rejects with a sentence. */
 export async function openInNotebook(session: LessonSession, cell: string | null): Promise<void> {
   const press = ++presses;
-  const made = cell === null ? await wholeLesson(session) : oneCell(session, cell);
+  const copy = cell === null ? await wholeLesson(session) : oneCell(session, cell);
+  const made = { ...copy, blocks: withDistinctNames(copy.blocks, session.lesson.cells) };
   const id = newId();
   try {
     const store = await inBrowser().store();
@@ -74,7 +76,7 @@ async function wholeLesson({ lesson, store }: LessonSession): Promise<NotebookDo
 const inputBlock = ({ position: _, cell: __, ...input }: LessonInput, value: LessonInput["value"]) =>
   ({ kind: "input", input: { ...input, value } }) as Block;
 
-const codeBlock = ({ position: _, ...cell }: LessonCell, source: string): Block => ({
+const codeBlock = ({ position: _, scene: __, ...cell }: LessonCell, source: string): Block => ({
   kind: "code",
   ...cell,
   source,
