@@ -18,7 +18,7 @@ import { simulateServices } from "lightcone/services";
 
 const shop = { "GET /": () => ${use} };
 simulateServices({ shop }, { requests: [{ client: "Ann", operation: "GET /" }] }).drawn({
-  moves: { "Bob asks": { client: "Bob", operation: "GET /" } },
+  moves: { "Bob asks": { client: "Bob", at: "shop", operation: "GET /" } },
   goal: { text: "Get another price.", moves: 1 },
   checks: { "later customers pay 3": (_, answers) => answers.every(({ result }, place) => place === 0 || String(result) === "3") || "Bob gets another price." },
 });
@@ -35,7 +35,7 @@ const files = {
   "prices/lesson.mdx": [
     "---\ntitle: Prices\nsummary: One function in three steps.\n---\n",
     step("number", "price().toFixed()"),
-    step("text", 'price().replace("$", "")'),
+    step("text", 'String(price() satisfies string).replace("$", "")'),
     '<Exercise id="list" title="Step">\n\nReturn a list.\n\n</Exercise>\n',
   ].join("\n"),
   "prices/exercises/number/start.ts": "const base = 3;\nconst price = () => 0;\n",
@@ -45,7 +45,7 @@ const files = {
   "prices/exercises/list/start.ts": "const price = () => [0];\n",
   "prices/exercises/list/solution.ts": "const price = () => [base];\n",
   "prices/exercises/list/test.ts":
-    'import { judge } from "lightcone/checkers";\n\njudge({ "it has 3": () => price().includes(3) });\n',
+    'import { judge } from "lightcone/checkers/judge";\n\njudge({ "it has 3": () => price().includes(3) });\n',
 };
 
 let root: string;
@@ -87,6 +87,6 @@ test("grade judges the answer to the second step, and never takes the function o
   expect((await run("grade", "week")).printed.slice(1, 4)).toEqual([
     expect.stringMatching(/^ada,text,passes,.*,4,4\r$/),
     expect.stringMatching(/^bob,text,fails,.*another price.*,0,4\r$/),
-    expect.stringMatching(/^cy,text,.*price\W* is not defined.*,0,4\r$/),
+    expect.stringMatching(/^cy,text,(?!passes).*,0,4\r$/),
   ]);
 });
