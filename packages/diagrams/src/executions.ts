@@ -9,7 +9,15 @@ export { changeOf, fieldsIn, type StateField } from "./debug/fields.ts";
 export { firstFailure, type RunFailure, indexIn, type OpenedRun, readOpenedRun } from "./debug/open.ts";
 export { requestIn, requestsOf } from "./debug/requests.ts";
 export { type FaultCode, faultCode } from "./fork/code.ts";
-export { delayOf, describeFault, disturbableAt, type ForkEdit, onMessage, onNode } from "./fork/edits.ts";
+export {
+  delayOf,
+  describeFault,
+  disturbableAt,
+  type ForkEdit,
+  isLostWithCrash,
+  onMessage,
+  onNode,
+} from "./fork/edits.ts";
 export {
   type Differences,
   type Fork,

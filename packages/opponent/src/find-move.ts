@@ -1,8 +1,10 @@
 /** Finds the step and the offer that a script names. */
 import { once, plainCount, withoutNodes } from "@lightcone/base";
 import {
+  buttonsAt,
   firstOpenStep,
   isOffLink,
+  menuAt,
   notate,
   notation,
   type Offer,
@@ -11,7 +13,8 @@ import {
   restingStep,
   waitingIn,
 } from "@lightcone/diagrams/game";
-import { messageName } from "@lightcone/diagrams/scene";
+import { instantAt, messageName } from "@lightcone/diagrams/scene";
+import { listCallLosses, loseUnsyncedWrites } from "./crash-losses.ts";
 import { parseMove, type TimedMove } from "./script-moves.ts";
 
 export type Choice = { readonly step: number; readonly offer: Offer };
@@ -41,6 +44,7 @@ export function findMove(position: Position, entry: string, chosen?: number): Ch
   if (offer !== undefined) return { step, offer };
   return (
     findMessageMove(position, timed.move, nth, moment ?? firstOpenStep(position)) ??
+    findCallLoss(position, timed, step) ??
     `Step ${step + 1} offers ${formatNames(offers) || "no move"}.`
   );
 }
@@ -68,6 +72,22 @@ function findMessageMove(
       disabled ??= { step, offer };
     }
   return disabled ?? `No menu offers that from step ${first + 1} on.`;
+}
+
+/** The opponent's form of a crash that loses calls. They are in flight only briefly, so its time is exact and need not be that of a step. */
+function findCallLoss(position: Position, { move, atMs }: TimedMove, step: number): Choice | undefined {
+  const { staging, story } = position;
+  const micros = atMs === undefined ? undefined : Math.round(atMs * 1_000);
+  const now = micros === undefined ? story.steps[step]! : { ...instantAt(staging.layout, micros), micros };
+  const nodes = staging.servers.map((node) => ({ kind: "node", node }) as const);
+  const offers = [...buttonsAt(position, now), ...menuAt(position, now, ...nodes)].flatMap((offer) =>
+    listCallLosses(position, { ...offer, edits: offer.edits.map(loseUnsyncedWrites) }).map((loss) => ({
+      ...offer,
+      ...loss,
+    })),
+  );
+  const [offer] = filterByName(offers, move);
+  return offer && { step, offer };
 }
 
 /** The step of a move's moment, or the reason why there is none. Undefined if the move names no moment. */

@@ -3,6 +3,7 @@ import { goalOf, type Outcome, outcomeOf } from "@lightcone/diagrams/game";
 import { type Execution, executionOf, type Meter, type Run } from "@lightcone/simulation";
 import { casesOf, writtenCases } from "@lightcone/simulation/parts";
 import { type Coverage, trackCoverage } from "./coverage.ts";
+import { losesCalls } from "./crash-losses.ts";
 import { checkDuty, getDuty } from "./duty.ts";
 import { type Survey, SURVEY_EFFORT, surveyGame } from "./endings.ts";
 import { createGame, type Game, waiveBudget } from "./game.ts";
@@ -125,6 +126,12 @@ function solve(game: Game, note: (play: Play) => void): Review["solved"] {
   const solution = goalOf(game.start)?.solution;
   if (solution === undefined) return null;
   const { position, problem } = followScript(game, solution, note);
+  const opponents = position.turns.find(losesCalls);
+  if (opponents !== undefined)
+    return {
+      outcome: "open",
+      reason: `“${opponents.name}” is a move of the opponent, because a reader's crash loses no call. Allow the loss in goal.faults, and write it as a move of its own.`,
+    };
   const reason = problem ?? `It ends with: ${position.story.steps.at(-1)!.words()}`;
   return { outcome: outcomeOf(position), reason };
 }

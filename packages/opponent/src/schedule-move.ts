@@ -1,5 +1,5 @@
 /** The ways in which the opponent of a second round can make a move: its moments, its messages and its lengths. */
-import { describeFault, type ForkEdit } from "@lightcone/diagrams/executions";
+import { describeFault } from "@lightcone/diagrams/executions";
 import {
   createFaultInjector,
   effectOf,
@@ -16,6 +16,7 @@ import {
 import { instantAt, messageType, momentAt } from "@lightcone/diagrams/scene";
 import type { Execution } from "@lightcone/simulation";
 import { linksOf, type StoredAction, type StoredMove } from "@lightcone/simulation/parts";
+import { listCallLosses, loseUnsyncedWrites } from "./crash-losses.ts";
 import { listPendingEvents } from "./settle.ts";
 
 /** A move with its moment and its edits. */
@@ -48,19 +49,19 @@ export function* scheduleMove(
     return;
   }
   const earlier = position.turns.flatMap(({ edits }) => edits);
+  const ways: ScheduledMove[] = [];
   for (const micros of new Set(chooseTimes(position, move, timing))) {
     const moment = getMoment(position, micros);
     const edits = pressed(position.staging, moment, move, earlier);
     if (typeof edits === "string") continue;
-    yield {
-      scheduled: { name: move.name, now: moment.now, edits: edits.map(loseUnsyncedWrites) },
-      aboveMs: 0,
-    };
+    const scheduled = { name: move.name, now: moment.now, edits: edits.map(loseUnsyncedWrites) };
+    ways.push(scheduled);
+    yield { scheduled, aboveMs: 0 };
   }
+  // These come last, so that a failure is shown with a move that the reader can repeat, if there is one.
+  for (const way of ways)
+    for (const scheduled of listCallLosses(position, way, timing)) yield { scheduled, aboveMs: 0 };
 }
-
-const loseUnsyncedWrites = (one: ForkEdit): ForkEdit =>
-  one.edit.kind === "crash" ? { ...one, edit: { ...one.edit, disk: "synced" } } : one;
 
 const getMoment = ({ staging }: Position, micros: number) =>
   momentAt(staging, { ...instantAt(staging.layout, micros), micros }, { since: null, subject: null });

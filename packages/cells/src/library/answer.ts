@@ -253,6 +253,7 @@ const isNames: Check = (value) => Array.isArray(value) && value.length > 0 && va
 /** The faults that a picture offers. The page can write each of them as code. */
 const faults = [
   matchRecord({ kind: is("drop"), ...message }),
+  matchRecord({ kind: is("drop"), ...message, withCrash: is(true) }),
   matchRecord({ kind: is("duplicate"), ...message, againAfterMs: is(1) }),
   matchRecord({ kind: is("delay"), ...message, forMs: isTime }),
   matchRecord({ kind: is("crash"), node: isText, on, disk: is("any") }),

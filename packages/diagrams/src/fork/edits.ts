@@ -51,6 +51,13 @@ export function disturbableAt(execution: Execution, event: number): Disturbable 
 export const onMessage = {
   lose: (execution: Execution, envelope: number): ForkEdit =>
     messageEdit(execution, envelope, drop, (message) => `${message} is lost`),
+  loseWithCrash: (execution: Execution, envelope: number): ForkEdit =>
+    messageEdit(
+      execution,
+      envelope,
+      (from, to, { nth }) => ({ kind: "drop", from, to, nth, withCrash: true }),
+      (message) => `${message} is lost with the crash`,
+    ),
   repeat: (execution: Execution, envelope: number): ForkEdit =>
     messageEdit(execution, envelope, duplicate, (message) => `${message} arrives twice`),
   delay: (execution: Execution, envelope: number, forMs: number): ForkEdit =>
@@ -74,6 +81,10 @@ export const onNode = {
     nodeEdit(execution, event, (node, on) => isolate(node, { ...on, forMs }), `is cut off for ${forMs} ms`),
 };
 
+/** Whether an edit loses a call as a part of the move that crashes its sender. */
+export const isLostWithCrash = (edit: ForkEdit["edit"]): boolean =>
+  edit.kind === "drop" && edit.withCrash === true;
+
 /** Describes an edit without the events and messages of a particular run. */
 export function describeFault(fault: ForkEdit["edit"]): string {
   if (fault.kind === "until") return `the run may go on until ${duration(fault.timeMs * 1_000)}`;
@@ -84,6 +95,7 @@ export function describeFault(fault: ForkEdit["edit"]): string {
   if ("nth" in fault) {
     const message = `message ${fault.nth} from ${fault.from} to ${fault.to}`;
     if (fault.kind === "delay") return `${message} takes ${fault.forMs} ms`;
+    if (isLostWithCrash(fault)) return `${message} is lost with the crash`;
     return `${message} ${fault.kind === "drop" ? "is lost" : "arrives twice"}`;
   }
   const on = "on" in fault ? fault.on : null;

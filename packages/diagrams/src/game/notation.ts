@@ -19,6 +19,10 @@ export const notation = {
   next: "Next",
   back: "Back",
 
+  // The opponent's forms of a move that crashes a service
+  losingCall: "{move}, losing {call}",
+  losingAllCalls: "{move}, losing all calls in flight",
+
   // The short forms that `withoutNodes` makes of the names of links
   cutLink: "Cut the link",
   repairLink: "Repair the link",

@@ -18,10 +18,13 @@ export function resumed(original: Staging, { edits, without }: Faults, played: P
   const until = end === undefined ? execution.endedAt : end.timeMs * 1_000;
   const faults = edits.filter(({ edit }) => edit.kind !== "until");
   // The edits of one move have the same time.
-  const moves = Map.groupBy(faults, (one) => ("nth" in one.edit ? one : instantOf(execution, one).micros));
+  const moves = Map.groupBy(faults, (one) => {
+    const cause = findCrashBehind(one, faults) ?? one;
+    return "nth" in cause.edit ? cause : instantOf(execution, cause).micros;
+  });
   const turns = [...moves.values()].map((own): Turn => ({
     name: own.map(({ words }) => words).join("; "),
-    now: instantOf(execution, own[0]!),
+    now: instantOf(execution, findCrashBehind(own[0]!, own) ?? own[0]!),
     edits: own,
     until,
   }));
@@ -32,8 +35,14 @@ export function resumed(original: Staging, { edits, without }: Faults, played: P
     end !== undefined &&
     without.length === 0 &&
     moves.size <= (goal?.moves ?? Infinity) &&
-    faults.every((fault) => isOffered(original, execution, fault));
+    faults.every((fault) => isOffered(original, execution, findCrashBehind(fault, faults) ?? fault));
   return positionOf(original, turns, { ...played, isOutsideRules: goal !== undefined && !isFair });
+}
+
+/** The crash with which the opponent has lost a call. Both edits were added after the same event. */
+function findCrashBehind({ at, edit }: ForkEdit, faults: readonly ForkEdit[]): ForkEdit | undefined {
+  if (edit.kind !== "drop" || !edit.withCrash) return undefined;
+  return faults.find((one) => one.at === at && one.edit.kind === "crash" && one.edit.node === edit.from);
 }
 
 /** A fault on a message has the time of the event after which it was added. */

@@ -22,6 +22,8 @@ export function translatedName(staging: Staging, name: string, turns: readonly T
 function moveLabel(staging: Staging, name: string, mayBeShort: boolean): string | null {
   const { t } = staging;
   const read = (key: NotationKey) => valuesIn(staging, key, name);
+  const crash = crashLabel(staging, name);
+  if (crash !== null) return crash;
   for (const key of ["keepRunning", "cutLink", "repairLink"] as const) if (read(key)) return t(key);
   for (const key of ["crashNode", "restartNode", "isolateNode", "reconnectNode"] as const) {
     const values = read(key);
@@ -42,6 +44,21 @@ function moveLabel(staging: Staging, name: string, mayBeShort: boolean): string 
       return t(key, { message: translatedMessage(staging, message) });
   }
   return null;
+}
+
+/** The label of a crash that loses calls; null for any other move. */
+function crashLabel(staging: Staging, name: string): string | null {
+  const all = valuesIn(staging, "losingAllCalls", name);
+  const one = valuesIn(staging, "losingCall", name);
+  const hasCall = one !== undefined && valuesIn(staging, "messageBetween", one.call) !== undefined;
+  const crash = hasCall ? one.move : all?.move;
+  if (crash === undefined) return null;
+  // Only the opponent has the moves in `repair.moves`, so the scene does not list their names.
+  const isButton = staging.execution.appearance?.moves?.some((move) => move.name === crash);
+  const move = (isButton ? null : moveLabel(staging, crash, false)) ?? crash;
+  return hasCall
+    ? staging.t("losingCall", { move, message: translatedMessage(staging, one.call) })
+    : staging.t("losingAllCalls", { move });
 }
 
 /** The quotation marks and the nodes of the name are optional. */
@@ -66,7 +83,9 @@ const operationLabel = ({ t }: Staging, text: string) =>
   text === notation.resultNothing ? t("resultNothing") : text;
 
 /** A name has only the values of its own template. */
-type Values = Readonly<Record<"node" | "from" | "to" | "message" | "operation" | "name" | "number", string>>;
+type Values = Readonly<
+  Record<"node" | "from" | "to" | "message" | "operation" | "name" | "number" | "move" | "call", string>
+>;
 
 /** The values of the placeholders, if a name fits a template. */
 function valuesIn(staging: Staging, key: NotationKey, name: string): Values | undefined {
@@ -80,7 +99,14 @@ const literally = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 const patternsOf = once(({ execution, clients }: Staging) => {
   const names = execution.nodes.map((_, node) => nodeName(execution, node));
   const node = [...names, ...clients.map(({ name }) => name), guest].map(literally).join("|");
-  const known: Partial<Record<string, string>> = { node, from: node, to: node, number: "\\d+" };
+  const known: Partial<Record<string, string>> = {
+    node,
+    from: node,
+    to: node,
+    number: "\\d+",
+    move: ".*?",
+    call: "“.*",
+  };
   const patternOf = (template: string) =>
     template
       .split(/\{(\w+)\}/)

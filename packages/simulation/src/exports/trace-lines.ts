@@ -13,6 +13,7 @@ import type {
 import { Mistake } from "../values/mistake.ts";
 import {
   anything,
+  check,
   count,
   flag,
   integer,
@@ -52,7 +53,15 @@ export const readHeader = record<Header>({
   clients: count,
   missingAssumptions: orAbsent(listOf(text)),
   faults: orAbsent(
-    listOf(record<ExecutionFault>({ words: text, at: integer, event: count, envelope: orNull(count) })),
+    listOf(
+      record<ExecutionFault>({
+        words: text,
+        at: integer,
+        event: count,
+        envelope: orNull(count),
+        withCrash: orAbsent(check<true>((value) => value === true, "true")),
+      }),
+    ),
   ),
   captions: orAbsent(listOf(record<ExecutionCaption>({ text, event: orNull(count), error: orAbsent(text) }))),
   endedAt: integer,

@@ -31,7 +31,7 @@ export function describeMessageFault(fault: MessageFault, type: string): string 
   const message = `${type} from ${fault.from} to ${fault.to}`;
   switch (fault.kind) {
     case "drop":
-      return `${message} is lost`;
+      return `${message} is lost${fault.withCrash ? " with the crash" : ""}`;
     case "duplicate":
       return `${message} arrives twice`;
     case "delay":

@@ -28,12 +28,14 @@ export type Cut =
   | { readonly isolate: Target };
 
 /** A fault on one message: the `nth` (from 1) that `from` sends to `to`. */
-export type MessageFault = { readonly from: NodeId; readonly to: NodeId; readonly nth: number } & (
-  | { readonly kind: "drop" }
-  | { readonly kind: "duplicate"; readonly againAfterMs: number }
-  | { readonly kind: "delay"; readonly forMs: number }
-  | { readonly kind: "corrupt" }
-);
+export type MessageFault = { readonly from: NodeId; readonly to: NodeId; readonly nth: number } &
+  /** `withCrash` says that the sender's next crash is the cause. It changes only how the loss is told. */
+  (
+    | { readonly kind: "drop"; readonly withCrash?: true }
+    | { readonly kind: "duplicate"; readonly againAfterMs: number }
+    | { readonly kind: "delay"; readonly forMs: number }
+    | { readonly kind: "corrupt" }
+  );
 
 /** A fault on a node or the network that begins at some moment. With `forMs: null` it lasts until it is healed. */
 export type WorldFault =

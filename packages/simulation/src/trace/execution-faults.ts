@@ -45,6 +45,7 @@ function messageFaults(
       at: envelopes.sentAt.at(i),
       event: envelopes.sentBy.at(i),
       envelope: i,
+      ...(fault.kind === "drop" && fault.withCrash && { withCrash: true }),
     });
   }
   return found;

@@ -94,6 +94,8 @@ export type ExecutionFault = {
   readonly event: number;
   /** The affected message (index in `envelopes`); null for faults on nodes and networks. */
   readonly envelope: number | null;
+  /** Present if the message was lost with the next crash of its sender. */
+  readonly withCrash?: true;
 };
 
 /** A violated property, with the first event that violated it. */

@@ -1,4 +1,5 @@
 /** The kinds of steps that a story is made of. */
+import type { Execution } from "@lightcone/simulation";
 import { type Appearance, linksOf } from "@lightcone/simulation/parts";
 import { type Instant, instantAfter, instantAt } from "../../cluster/clock.ts";
 import { viewAt } from "../../state/view-at.ts";
@@ -217,8 +218,9 @@ export function networkSteps(staging: Staging, only?: ReadonlySet<number>): Step
   const struck = new Set(faults.map(({ envelope }) => envelope));
   const isShort = envelopes.length <= FEW_EVENTS;
   const halfWay = (layout.timetable.typicalDelay || 1_000) / 2;
+  const withCrashes = new Set(listCrashLosses(execution).map(({ envelope }) => envelope));
   const ofMessages = envelopes.flatMap(({ sentAt, arrivesAt, fate, isCopy }, envelope) => {
-    if (only && !only.has(envelope)) return [];
+    if ((only && !only.has(envelope)) || withCrashes.has(envelope)) return [];
     const told = (key: "wasLost" | "foundNobody" | "arrivesTwice" | "isDamaged" | "takesTime") => () =>
       capitalized(
         t(key, {
@@ -235,6 +237,41 @@ export function networkSteps(staging: Staging, only?: ReadonlySet<number>): Step
     return [between(Math.min(arrivesAt - 1, sentAt + halfWay), told(what))];
   });
   return [...ofCuts, ...ofMessages];
+}
+
+/** A step directly after each crash with which calls were lost. */
+export function crashLossSteps(staging: Staging): Step[] {
+  const { execution, layout, t } = staging;
+  const byCrash = Map.groupBy(listCrashLosses(execution), ({ crash }) => crash);
+  return [...byCrash].map(([crash, losses]) => ({
+    ...instantAfter(layout, crash),
+    subject: null,
+    words() {
+      const count = losses.length;
+      const node = nodeName(execution, execution.events[crash]!.node);
+      if (count > MOST_NAMED_CALLS) return t("manyLostWithCrash", { count, node });
+      const messages = losses.map(({ envelope }) => messageName(staging, envelope, t));
+      return capitalized(t("lostWithCrash", { count, messages }));
+    },
+  }));
+}
+
+const MOST_NAMED_CALLS = 2;
+
+/** The calls that were lost with a crash, each with the event of that crash. */
+function listCrashLosses({
+  events,
+  envelopes,
+  faults = [],
+}: Execution): { envelope: number; crash: number }[] {
+  return faults.flatMap(({ envelope, withCrash }) => {
+    if (envelope === null || !withCrash) return [];
+    const { from, sentBy } = envelopes[envelope]!;
+    const crash = events.findIndex(
+      ({ kind, node }, event) => event > sentBy && kind === "crash" && node === from,
+    );
+    return crash === -1 ? [] : { envelope, crash };
+  });
 }
 
 const capitalized = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -19,6 +19,7 @@ import {
 } from "./ending.ts";
 import {
   completed,
+  crashLossSteps,
   despairSteps,
   generatedStep,
   moveSteps,
@@ -202,6 +203,7 @@ function toldSteps(staging: Staging, change: Change | null): Step[] {
     ...(narrated && change ? despairSteps(staging, first) : []),
     ...(narrated ?? []).map((caption) => writtenStep(staging, caption)),
     ...networkSteps(staging),
+    ...crashLossSteps(staging),
   ];
   steps.push(...moveSteps(staging, change?.turns ?? [], steps));
   return isGuided ? [...guide, ...steps.filter(({ micros }) => micros >= first)] : steps;
@@ -223,6 +225,7 @@ function causeSteps(staging: Staging, { event: failing, headline, steps, message
         : generatedStep(staging, isStill ? starts : [event]),
     ),
     ...faults.slice(-MOST_FAULTS),
+    ...crashLossSteps(staging).filter(({ event }) => event <= failing),
   ];
 }
 
