@@ -155,7 +155,13 @@ test("a click and keys before the page's code has arrived are not lost", async (
   await page.goto("/", { waitUntil: "commit" });
   await page.locator(".lc-imports").waitFor({ state: "attached" });
   await page.locator(".lc-imports").waitFor({ state: "hidden" }); // the styles have arrived
-  await page.mouse.click(...(await pointBefore("short", "price")));
+  const point = await pointBefore("short", "price");
+  // Chromium may drop or misplace input until it has drawn the scrolled page.
+  await page.evaluate(
+    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+  );
+  await page.mouse.click(...point);
+  await page.locator("#cell-short .lc-listing:focus-within").waitFor();
   await page.keyboard.type("a, bb");
   await page.keyboard.press("Backspace");
   release();
