@@ -1,4 +1,5 @@
 /** The course for the pages of the site, and the outputs that were recorded for its lessons. */
+import type { Baseline, TaskRules } from "@lightcone/base";
 import { join, posix } from "node:path";
 import type { CellResult } from "@lightcone/components";
 import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/mdx";
@@ -171,10 +172,21 @@ export type RecordedVerdicts = {
   readonly wrong?: Readonly<Record<string, string>>;
   /** The hashes of the test in all its wordings. */
   readonly test?: { readonly wordings: readonly string[] };
+  readonly baseline?: Baseline;
+  readonly rules?: TaskRules;
 };
 
 export const recordedVerdicts = (lesson: LessonIR, exercise: string): Promise<RecordedVerdicts | null> =>
   recording(lesson, `exercises/${exercise}.json`);
+
+/** The lesson, with the recorded baselines of the exercises that name a scene. */
+export async function withBaselines(lesson: LessonIR): Promise<LessonIR> {
+  const exercises = lesson.exercises.map(async (exercise) => {
+    const baseline = exercise.scene && (await recordedVerdicts(lesson, exercise.id))?.baseline;
+    return baseline ? { ...exercise, baseline } : exercise;
+  });
+  return { ...lesson, exercises: await Promise.all(exercises) };
+}
 
 /**
  * The value in a file of the lesson's folder `recorded`; null if there is no such file. Recordings are read here and never

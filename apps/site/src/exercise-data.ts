@@ -1,5 +1,14 @@
 /** Exercises and questions in the form that the page needs: with HTML for Markdown, and with the reasons why wrong answers fail. */
-import { siteMessages, translator, type Translator } from "@lightcone/base";
+import {
+  inOneLanguage,
+  languageMarkOf,
+  phraseText,
+  sceneMessages,
+  siteMessages,
+  translator,
+  type Translator,
+  type TaskRules,
+} from "@lightcone/base";
 import type { ExerciseData, QuestionData } from "@lightcone/components";
 import {
   type LessonExercise,
@@ -44,6 +53,18 @@ const gradedNote = (
     ...(finalTest ? [t("finalTest")] : []),
   ].join(" ");
 
+function wordRules({ limits, checks }: TaskRules, { translation }: LessonIR) {
+  const t = translator(sceneMessages, translation);
+  const worded = limits.map((sentences) => {
+    if (sentences.every((one) => typeof one === "string")) return { text: sentences.join(" ") };
+    const write = () =>
+      sentences.map((one) => (typeof one === "string" ? one : phraseText(one, t))).join(" ");
+    const text = inOneLanguage(write);
+    return { text, lang: languageMarkOf(t, text).lang };
+  });
+  return { limits: worded, checks };
+}
+
 /** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(
   lesson: LessonIR,
@@ -67,6 +88,8 @@ export async function exerciseData(
     ...(exercise.imports && { imports: exercise.imports }),
     ...(exercise.forbids && { forbids: exercise.forbids }),
     ...(exercise.scene && { scene: exercise.scene }),
+    ...(recorded?.baseline && { baseline: recorded.baseline }),
+    ...(recorded?.rules && { rules: wordRules(recorded.rules, lesson) }),
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],

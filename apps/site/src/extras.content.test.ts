@@ -24,7 +24,7 @@ test("the tick of a lesson does not need an extra", () => {
 
 test("an extra has its points in an assignment, and its saved work is found", async () => {
   const assignment = course.assignments!.find(({ exercises }) => `${slug}/${id}` in exercises)!;
-  expect(assignmentData(assignment, course).parts).toContainEqual(
+  expect((await assignmentData(assignment, course)).parts).toContainEqual(
     expect.objectContaining({ lesson: slug, exercise: id, tasks: [{ points: 10 }] }),
   );
   expect(courseTasks(course).code).toContainEqual(expect.objectContaining({ slug, id }));

@@ -70,7 +70,7 @@ export { gap, passagesOf, type Passage } from "./text/passages.ts";
 export { type Loaded, readablePart, readingProblems } from "./diagnostics/problem.ts";
 export type { CourseReader, WholeCourse } from "./course/reader.ts";
 export type { References } from "./references/references.ts";
-export { readRecording, recordingsFolder, recordingVersion } from "./course/recordings.ts";
+export { chooseRecordingVersion, readRecording, recordingsFolder } from "./course/recordings.ts";
 export type { TextElement } from "./text/element-names.ts";
 
 /** Everything that a lesson is parsed from. */

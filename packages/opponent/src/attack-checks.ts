@@ -1,19 +1,21 @@
 /** Attacks a scene with checks: its own run and each case, as a second round does. The page's attack and an exercise share this. */
+import type { Baseline, OpponentSettings } from "@lightcone/base";
 import { movesIn } from "@lightcone/diagrams/game";
 import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, listChecks } from "@lightcone/simulation/parts";
 import {
   continueCount,
   type Counterexample,
-  countSearchedPlays,
   type LocatedCounterexample,
   reportProgress,
   type SearchExtent,
   type Survival,
 } from "./attack.ts";
+import { type Budget, divideBudget } from "./budget.ts";
 import { deepenTogether } from "./deepen.ts";
+import { Demands } from "./demands.ts";
 import type { Observer } from "./game.ts";
-import { attackWithLongDelays } from "./long-delays.ts";
+import { readLongDelayRules } from "./long-delays.ts";
 import { attackWithOtherSeeds, hasDrawn } from "./other-seeds.ts";
 import { Round } from "./round.ts";
 import { readRoundRules } from "./round-rules.ts";
@@ -25,25 +27,31 @@ export type ChecksAttack = {
   readonly counterexamples: readonly (LocatedCounterexample | undefined)[];
   /** The extent of the search against the other checks. */
   readonly survival: Survival;
+  /** Whether the scene's own run fails without a move, and never ends or leaves a request unanswered. */
+  readonly isStuck: boolean;
+  readonly budget: Budget;
+  /** It is complete only for the solution. */
+  readonly baseline: Baseline;
 };
 
-/** The limits of the work, in events. */
-const EFFORT = {
-  /** For each run, with all timings. A larger run is then searched with fewer of them. */
-  fine: 60_000,
-  /** If all timings would clearly take longer, this covers the plays with one move. */
-  beginning: 12_000,
-  coarse: 300_000,
+/** How the budget of plays is divided. Each search also gets what the one before it has left. */
+const SHARES = {
+  /** With all timings. A larger run is then searched with fewer of them. */
+  fine: 0.7,
+  /** If all timings would clearly take longer, this much of the rest covers the plays with one move. */
+  beginning: 0.2,
+  coarse: 0.2,
   /** For all runs that are too large for that search too. */
-  seeded: 60_000,
-  /** Once a check has failed, the verdict is known, and the other checks are worth only a short wait. */
-  afterCounterexample: 40_000,
-  seeds: 40_000,
+  seeded: 0.1,
 };
 
-export function attackChecks(scene: Run, meter: Meter): ChecksAttack {
+export function attackChecks(scene: Run, meter: Meter, settings: OpponentSettings = {}): ChecksAttack {
   const runs = [scene, ...casesOf(scene)];
-  const search = new Search(runs, meter);
+  const { checks, scenarios } = scene.protocol.picture!;
+  const budget = divideBudget(scenarios?.limits, settings.effort ?? 1);
+  const ids = listChecks(checks!).map(({ id }) => id);
+  const demands = new Demands(ids, settings);
+  const search = new Search(runs, meter, budget, demands);
   const searched = search.attackAll();
   if (!search.isStuck) search.attackWithLongDelays();
   const otherSeeds = search.isUnbroken ? search.attackWithOtherSeeds() : 0;
@@ -55,15 +63,13 @@ export function attackChecks(scene: Run, meter: Meter): ChecksAttack {
     moves: Math.max(...searched.map(({ moves }) => moves)),
     tried: { ...own.tried, everything: { plays: search.plays, moves: 0 } },
     isFinished: searched.length === runs.length && searched.every(({ isFinished }) => isFinished),
-    events: {
-      spent: search.spent,
-      limit: runs.length * EFFORT.fine + EFFORT.coarse + (seeded ? EFFORT.seeded : 0),
-    },
+    events: { spent: search.spent, limit: Math.round(budget.plays + budget.longDelays) },
     ...(seeded && { seeded }),
     ...(impossibleMove && { impossibleMove }),
     ...(otherSeeds > 0 && { otherSeeds }),
   };
-  return { runs, counterexamples: search.counterexamples, survival };
+  const { counterexamples, isStuck } = search;
+  return { runs, counterexamples, survival, isStuck, budget, baseline: demands.baseline };
 }
 
 /** Undefined if no search needed seeds, or if one has stopped early. */
@@ -78,21 +84,24 @@ function combineSeeded(searched: readonly Survival[]): SearchExtent | undefined 
 }
 
 class Search {
-  /** Whether the scene's own run fails without a move, and never ends or leaves a request unanswered. */
   isStuck = false;
   readonly counterexamples: (LocatedCounterexample | undefined)[];
   private readonly rounds: Round[] = [];
   private spentAtFirstCounterexample = Infinity;
   private readonly runs: readonly Run[];
   private readonly meter: Meter;
+  private readonly budget: Budget;
+  private readonly demands: Demands;
   /** The indexes of the runs whose code has drawn a random number. */
   private readonly randomRuns = new Set<number>();
 
-  /** The plays with long delays or other seeds. */
+  /** The plays with other seeds. */
   private furtherPlays = 0;
 
-  constructor(runs: readonly Run[], meter: Meter) {
+  constructor(runs: readonly Run[], meter: Meter, budget: Budget, demands: Demands) {
     this.runs = runs;
+    this.budget = budget;
+    this.demands = demands;
     this.meter = meter;
     this.counterexamples = listChecks(runs[0]!.protocol.picture!.checks!).map(() => undefined);
   }
@@ -118,17 +127,20 @@ class Search {
     // Judging a run without a move is cheap and refutes most wrong answers, so it comes before all attacks.
     for (let index = 1; index < this.runs.length && !this.isOver; index++)
       this.note(index, this.open(index, false).judgeWithoutMoves());
+    const fineUntil = this.spent + this.budget.plays * SHARES.fine;
     const fine = this.rounds.map((round, index) => {
-      const mayFinish = !this.isOver && round.estimate() <= EFFORT.fine;
-      return this.attack(index, round, mayFinish ? EFFORT.fine : EFFORT.beginning);
+      const left = fineUntil - this.spent;
+      const mayFinish = !this.isOver && round.estimate() <= left;
+      return this.attack(index, round, mayFinish ? left : left * SHARES.beginning);
     });
     if (this.isOver) return fine;
-    const large = this.attackLargeRuns([...fine.keys()].filter((index) => !fine[index]!.isFinished));
+    const unfinished = [...fine.keys()].filter((index) => !fine[index]!.isFinished);
+    const large = this.attackLargeRuns(unfinished, Math.max(0, fineUntil - this.spent));
     return fine.map((survival, index) => large.get(index) ?? survival);
   }
 
   /** Searches with fewer timings, as deep as the effort allows, and then by seeds. Returns the extents by the indexes of the runs. */
-  private attackLargeRuns(indexes: readonly number[]): Map<number, Survival> {
+  private attackLargeRuns(indexes: readonly number[], left: number): Map<number, Survival> {
     const attempts = indexes.map((index) => ({
       index,
       round: this.open(index, true),
@@ -137,14 +149,17 @@ class Search {
         return !this.isRunDone(index);
       },
     }));
-    const finished = deepenTogether(attempts, EFFORT.coarse);
-    const share = EFFORT.seeded / (attempts.length - finished.length);
+    const coarse = left + this.budget.plays * SHARES.coarse;
+    const coarseUntil = this.spent + coarse;
+    const finished = deepenTogether(attempts, coarse);
+    const rest = Math.max(0, coarseUntil - this.spent) + this.budget.plays * SHARES.seeded;
+    const share = rest / (attempts.length - finished.length);
     return new Map(
       attempts.map((attempt) => {
         const { index, round } = attempt;
         const isFinished = finished.includes(attempt);
         const seeded = isFinished ? undefined : this.attackBySeeds(index, round, share);
-        return [index, round.reportSurvival(isFinished, EFFORT.coarse, seeded)];
+        return [index, round.reportSurvival(isFinished, coarse, seeded)];
       }),
     );
   }
@@ -160,24 +175,28 @@ class Search {
     return { plays: round.plays - earlierPlays, moves: round.completeMoves };
   }
 
-  /** These count only against the first check. */
+  /** This search can only refute, so it need not finish. A run also gets what those before it have left. */
   attackWithLongDelays(): void {
-    for (const [index, run] of this.runs.entries()) {
-      if (this.counterexamples[0] !== undefined) return;
-      const meter = continueCount(this.createObserver(index), this.plays);
-      const result = attackWithLongDelays(run, { meter });
-      if (result?.kind === "survived") this.furtherPlays += countSearchedPlays(result);
-      else this.note(index, result);
+    const attacked = this.runs.flatMap((run, index) => {
+      const rules = readLongDelayRules(run, this.demands);
+      return rules === null ? [] : { index, rules };
+    });
+    const until = this.spent + this.budget.longDelays;
+    for (const [place, { index, rules }] of attacked.entries()) {
+      if (this.isOver) return;
+      this.attack(index, this.open(index, false, rules), (until - this.spent) / (attacked.length - place));
     }
   }
 
   /** Returns the number of seeds that every random run has survived. */
   attackWithOtherSeeds(): number {
     const counts: number[] = [];
-    const effort = EFFORT.seeds / this.randomRuns.size;
+    if (this.budget.otherSeeds === 0) return 0;
+    const effort = this.budget.otherSeeds / this.randomRuns.size;
+    const { demands } = this;
     for (const index of [...this.randomRuns].sort((a, b) => a - b)) {
       const meter = continueCount(this.meter, this.plays);
-      const result = attackWithOtherSeeds(this.runs[index]!, { meter, checksDuty: true, effort });
+      const result = attackWithOtherSeeds(this.runs[index]!, { meter, checksDuty: true, effort, demands });
       if (result.kind !== "unrefuted") {
         this.note(index, result);
         return 0;
@@ -188,11 +207,15 @@ class Search {
     return counts.length === 0 ? 0 : Math.min(...counts);
   }
 
-  private open(index: number, isCoarse: boolean): Round {
+  private open(
+    index: number,
+    isCoarse: boolean,
+    rules = readRoundRules(this.runs[index]!, this.demands)!,
+  ): Round {
     const run = this.runs[index]!;
     const observer = reportProgress(this.createObserver(index), () => this.plays);
     this.noteDraws(index, run);
-    const round = new Round(run, readRoundRules(run)!, observer, isCoarse);
+    const round = new Round(run, rules, observer, isCoarse);
     this.rounds.push(round);
     return round;
   }
@@ -213,7 +236,7 @@ class Search {
   }
 
   private get isOutOfEffort(): boolean {
-    return this.spent > this.spentAtFirstCounterexample + EFFORT.afterCounterexample;
+    return this.spent > this.spentAtFirstCounterexample + this.budget.afterFailure.plays;
   }
 
   /** The reader knows the scene's own run, so it is still attacked while a check has failed only in a case. */
@@ -240,7 +263,7 @@ class Search {
     if (counterexample === null) return;
     this.spentAtFirstCounterexample = Math.min(this.spentAtFirstCounterexample, this.spent);
     const located = { ...counterexample, ...(index > 0 && { case: index - 1 }) };
-    for (const check of listBrokenChecks(counterexample, this.counterexamples.length)) {
+    for (const check of counterexample.countsAgainst ?? this.demands.listBrokenChecks(counterexample)) {
       const known = this.counterexamples[check];
       if (known === undefined || isClearer(located, known)) this.counterexamples[check] = located;
     }
@@ -252,15 +275,4 @@ export function isClearer(a: LocatedCounterexample, b: LocatedCounterexample): b
   if (a.case === b.case) return movesIn(a.turns).length < movesIn(b.turns).length;
   if (a.case === undefined || b.case === undefined) return a.case === undefined;
   return (a.events ?? Infinity) < (b.events ?? Infinity);
-}
-
-/** A goal's own `when` or `atEnd` counts against the first check, and a duty against the last. */
-function listBrokenChecks(
-  { kind, failedChecks = [], countsOnlyFirstCheck }: Counterexample,
-  count: number,
-): readonly number[] {
-  if (countsOnlyFirstCheck) return [0];
-  if (kind === "threw" || kind === "unjudged") return Array.from({ length: count }, (_, check) => check);
-  if (failedChecks.length > 0) return failedChecks;
-  return [kind === "won" ? 0 : count - 1];
 }

@@ -28,8 +28,12 @@ type DecidingPlay = {
   readonly script: readonly string[];
   /** The indexes of the scene's checks that fail after this play. */
   readonly failedChecks?: readonly number[];
-  /** Whether the play counts against only the first check, even if the code throws. */
-  readonly countsOnlyFirstCheck?: boolean;
+  /** The indexes of the checks against which the play counts. */
+  readonly countsAgainst?: readonly number[];
+  /** Whether the play comes from the search with long delays. */
+  readonly hasLongDelay?: boolean;
+  /** A property that the play violates, and the solution does not. It counts against the first check. */
+  readonly violated?: string;
   /** Whether the play is only the beginning of a run that is too large to be judged. */
   readonly isBeginning?: boolean;
   /** The length of the run in which they fail. */

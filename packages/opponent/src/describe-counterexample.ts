@@ -3,7 +3,7 @@ import { decodedPaths, inSeries, type Phrase, phrase, withPeriod } from "@lightc
 import { Failure } from "@lightcone/checkers/findings";
 import { duration } from "@lightcone/diagrams/executions";
 import { brief, phrasing, stagingOf, wordedIn } from "@lightcone/diagrams/scene";
-import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
+import { type Execution, type Meter, type PictureOptions, replay, type Run } from "@lightcone/simulation";
 import {
   type CheckFailure,
   hasLoadedDraw,
@@ -13,13 +13,14 @@ import {
 } from "@lightcone/simulation/parts";
 import type { LocatedCounterexample } from "./attack.ts";
 import { applyTurns, exportExecution } from "./game.ts";
+import { USUAL_LONGEST_DELAY_MS } from "./long-delays.ts";
 import { resolveGoal } from "./round-rules.ts";
-import { describeLimit, findReachedLimit } from "./run-limits.ts";
+import { describeLimit, findReachedLimit, type RunLimit } from "./run-limits.ts";
 import { describeMoves } from "./script-moves.ts";
 import { collectPhrases, joinSentences, type Sentence } from "./sentences.ts";
 import { listPendingEvents } from "./settle.ts";
 
-type Check = { readonly id: string; readonly index: number };
+export type Check = { readonly id: string; readonly index: number };
 
 /** @param runs the scene's own run, and then its cases */
 export function describeCounterexample(
@@ -32,35 +33,49 @@ export function describeCounterexample(
   const scene = runs[counterexample.case === undefined ? 0 : counterexample.case + 1]!;
   const seeded =
     choiceSeed === undefined ? scene : untilException(() => replay(scene, { choiceSeed }, meter));
-  const played = applyTurns(seeded, turns, meter);
-  const execution = exportExecution(played);
-  const {
-    says: complaint,
-    reason = check.id,
-    advice,
-    phrased: own = [],
-  } = describeFailure(counterexample, check, played, execution);
+  const run = applyTurns(seeded, turns, meter);
+  const execution = exportExecution(run);
   const moves = describeOpponentMoves(counterexample, execution);
   const longestMs = findLongestDelay(counterexample, scene);
-  // A bad call is the likely cause, so it comes first. Clues may be folded or left out, and no menu can repeat a long delay.
-  const sentences = [...describeBadCall(execution), complaint];
-  const remarks: Sentence[] = [];
-  if (longestMs === undefined) remarks.push(...moves);
-  else {
-    sentences.push(...moves);
-    remarks.push(phrase("longestDelay", { time: duration(longestMs * 1_000) }));
-  }
-  if (choiceSeed !== undefined) remarks.push(describeSeed(choiceSeed, played));
+  const remarks: Sentence[] =
+    longestMs === undefined ? moves : [phrase("longestDelay", { time: duration(longestMs * 1_000) })];
+  if (choiceSeed !== undefined) remarks.push(describeSeed(choiceSeed, run));
   const limit = findReachedLimit(execution);
-  const hasOwnEnd = played.exception === null && limit === undefined;
-  if (hasOwnEnd) remarks.push(...describeEnd(played, execution));
+  if (run.exception === null && limit === undefined) remarks.push(...describeEnd(run, execution));
+  return reportFailure(describeFailure(counterexample, check, run, execution), {
+    check,
+    checks: scene.protocol.picture!.checks!,
+    run,
+    execution,
+    // Clues may be folded or left out, and no menu can repeat a long delay.
+    causes: longestMs === undefined ? [] : moves,
+    remarks,
+    limit,
+  });
+}
+
+type Evidence = {
+  readonly check: Check;
+  readonly checks: NonNullable<PictureOptions["checks"]>;
+  readonly run: Run;
+  readonly execution: Execution;
+  /** Sentences that follow that of the check, and those that are only clues. */
+  readonly causes?: readonly Sentence[];
+  readonly remarks: readonly Sentence[];
+  /** The limit that has kept the run from being judged. */
+  readonly limit?: RunLimit | undefined;
+};
+
+export function reportFailure(failure: CheckFailure, evidence: Evidence): Failure {
+  const { check, checks, run, execution, causes = [], remarks, limit } = evidence;
+  const { says: complaint, reason = check.id, advice, phrased: own = [] } = failure;
+  // A bad call is the likely cause, so it comes first.
+  const sentences = [...describeBadCall(execution), complaint, ...causes];
   const says = joinSentences(sentences);
   const clues = joinSentences(remarks);
-  // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
-  const run = played.drawn({ game: false, checks: scene.protocol.picture!.checks! });
-  const event = played.exception?.event ?? findLastActiveEvent(execution);
+  const hasOwnEnd = run.exception === null && limit === undefined;
   const told = {
-    headline: played.exception === null ? says : undefined,
+    headline: run.exception === null ? says : undefined,
     advice,
     ...(clues && { clues }),
     // Errors about code stay English, and so do the sentences around them.
@@ -69,8 +84,16 @@ export function describeCounterexample(
   const sentence = advice === undefined ? says : `${says} ${advice}`;
   // Such a run may be too large to leave the sandbox, and would take the verdict with it.
   if (limit === "characters") return new Failure(sentence, { reason }, reason, { told });
-  return new Failure(sentence, { reason, shows: run, event }, reason, { told, origin: { run } });
+  // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
+  const shows = run.drawn({ game: false, checks });
+  const event = run.exception?.event ?? findLastActiveEvent(execution);
+  return new Failure(sentence, { reason, shows, event }, reason, { told, origin: { run: shows } });
 }
+
+export const describeThrown = ({ node, text }: NonNullable<Run["exception"]>): CheckFailure => ({
+  says: withPeriod(`At node ${node}, the code throws ${text}`),
+  reason: "throws",
+});
 
 function describeFailure(
   counterexample: LocatedCounterexample,
@@ -78,9 +101,10 @@ function describeFailure(
   run: Run,
   execution: Execution,
 ): CheckFailure {
-  if (run.exception !== null) {
-    const { node, text } = run.exception;
-    return { says: withPeriod(`At node ${node}, the code throws ${text}`), reason: "throws" };
+  if (run.exception !== null) return describeThrown(run.exception);
+  if (index === 0 && counterexample.violated !== undefined) {
+    const violation = [phrase("violated", { property: counterexample.violated })];
+    return { says: joinSentences(violation), phrased: collectPhrases(violation), reason: "violates" };
   }
   const limit = findReachedLimit(execution);
   if (limit !== undefined)
@@ -105,9 +129,10 @@ function describeOpponentMoves({ script, turns }: LocatedCounterexample, executi
   return [phrase("opponentMoves", { count: moves.length, moves: inSeries(moves.map(phraseOf)) })];
 }
 
-/** The goal's `longestDelayMs`, if the play has delays and they are within it. Those of a menu or a button can be longer. */
-function findLongestDelay({ turns }: LocatedCounterexample, scene: Run): number | undefined {
-  const longestMs = resolveGoal(scene)?.faults?.longestDelayMs;
+/** The limit of long delays, if the play has one that may come from their search. That of a menu or a button can be longer. */
+function findLongestDelay({ turns, hasLongDelay }: LocatedCounterexample, scene: Run): number | undefined {
+  const given = resolveGoal(scene)?.faults?.longestDelayMs;
+  const longestMs = hasLongDelay ? (given ?? USUAL_LONGEST_DELAY_MS) : given;
   const delays = turns
     .flatMap(({ edits }) => edits.map(({ edit }) => edit))
     .filter((edit) => edit.kind === "delay");
@@ -115,7 +140,7 @@ function findLongestDelay({ turns }: LocatedCounterexample, scene: Run): number 
   return delays.every(({ forMs }) => forMs <= longestMs) ? longestMs : undefined;
 }
 
-const describeSeed = (choiceSeed: number, { trace }: Run): Phrase =>
+export const describeSeed = (choiceSeed: number, { trace }: Run): Phrase =>
   phrase(hasLoadedDraw(choiceSeed, trace.draws.loadable) ? "extremeDraws" : "unluckyDraws");
 
 /** Facts that the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */

@@ -8,5 +8,5 @@ export { createGame } from "./game.ts";
 export { judgeScene } from "./judge-scene.ts";
 export { answerReplay } from "./replay.ts";
 export { answerReview, type Review, type ReviewQuestion } from "./review.ts";
+export { answerCases, type CasesQuestion, type CasesTrial } from "./scenarios/needless-cases.ts";
 export { followScript } from "./script.ts";
-export { answerLongDelays, type LongDelaysQuestion, type LongDelaysTrial } from "./try-long-delays.ts";

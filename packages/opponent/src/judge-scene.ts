@@ -1,20 +1,17 @@
 /** Marks an answer by the checks of the scene that runs it. */
-import { counted, listed, phrase } from "@lightcone/base";
-import {
-  findingOf,
-  type Judgment,
-  judgmentOf,
-  type Outcome,
-  Passed,
-  untested,
-} from "@lightcone/checkers/findings";
-import { messageType } from "@lightcone/diagrams/scene";
-import { executionOf, type Meter, Mistake, Run } from "@lightcone/simulation";
+import { counted } from "@lightcone/base";
+import { findingOf, type Judgment, judgmentOf, Passed, untested } from "@lightcone/checkers/findings";
+import { type Meter, Mistake, Run } from "@lightcone/simulation";
 import { listChecks, originOf, withOrigin } from "@lightcone/simulation/parts";
-import type { Survival } from "./attack.ts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
-import { describeCounterexample } from "./describe-counterexample.ts";
-import { collectPhrases, joinSentences, type Sentence } from "./sentences.ts";
+import { type Check, describeCounterexample } from "./describe-counterexample.ts";
+import { attackWithScenarios } from "./scenarios/attack-scenarios.ts";
+import { describeLimits } from "./scenarios/describe-limits.ts";
+import { describeScenario } from "./scenarios/describe-scenario.ts";
+import { shrinkScenario } from "./scenarios/shrink.ts";
+import { readScene } from "./scenarios/stage.ts";
+import { collectPhrases, joinSentences } from "./sentences.ts";
+import { type Generated, summarizeSearches, type Summary } from "./summarize-searches.ts";
 
 /**
  * One finding for each check, as from `judge`. The search has its own limit, so it spends nothing of the meter.
@@ -22,19 +19,60 @@ import { collectPhrases, joinSentences, type Sentence } from "./sentences.ts";
  */
 export function judgeScene(run: Run, meter: Meter): Judgment {
   const scene = requireGradableScene(run);
+  const { numbers, ...settings } = meter.describeAnswer?.() ?? { numbers: [] };
   const progress: Meter = {
-    spend: (_events, _status, plays = 0) => meter.spend(0, `${counted(plays, "play")} tried`, plays),
+    spend: (_events, status, plays = 0) => meter.spend(0, status ?? `${counted(plays, "play")} tried`, plays),
   };
-  const attacked = attackChecks(scene, progress);
-  const findings = listChecks(scene.protocol.picture!.checks!).map(({ id, sentence }, check) => {
-    const counterexample = attacked.counterexamples[check];
-    const failure =
-      counterexample && describeCounterexample(attacked.runs, counterexample, { id, index: check }, progress);
-    const finding = failure ? findingOf(id, sentence, failure) : reportUnbrokenCheck(id, sentence, attacked);
+  const attacked = attackChecks(scene, progress, settings);
+  const generated = attackFurther(scene, attacked, numbers, progress);
+  const findings = listChecks(scene.protocol.picture!.checks!).map(({ id, sentence }, index) => {
+    const failure = describeFailure({ id, index }, attacked, generated, progress);
+    const finding = failure
+      ? findingOf(id, sentence, failure)
+      : reportUnbrokenCheck(id, sentence, summarizeSearches(attacked, generated, settings));
     // The id replaces a missing reason only for matching. The page then offers feedback as a guess.
     return finding.reason === id ? withOrigin({ ...finding, reason: null }, originOf(finding)) : finding;
   });
-  return judgmentOf(findings);
+  const judgment = judgmentOf(findings);
+  if (!settings.isSolution) return judgment;
+  const checks = findings.map(({ check }) => check);
+  const rules = generated && { limits: describeLimits(generated.scene), checks };
+  return { ...judgment, baseline: attacked.baseline, ...(rules && { rules }) };
+}
+
+/** Undefined if the scene has no scenarios, or if its own run is stuck. */
+function attackFurther(
+  run: Run,
+  { counterexamples, isStuck, budget }: ChecksAttack,
+  numbers: readonly number[],
+  meter: Meter,
+): Generated | undefined {
+  const scene = readScene(run);
+  if (scene === undefined || isStuck) return undefined;
+  const attacked = attackWithScenarios(scene, {
+    effort: budget.scenarios,
+    effortAfterFailure: budget.afterFailure.scenarios,
+    isBroken: counterexamples.map(Boolean),
+    numbers,
+    meter,
+  });
+  return { ...attacked, scene };
+}
+
+/** The reader knows the scene's own run and can repeat a play, so a scenario is shown only if there is none. */
+function describeFailure(
+  check: Check,
+  attacked: ChecksAttack,
+  generated: Generated | undefined,
+  meter: Meter,
+) {
+  const counterexample = attacked.counterexamples[check.index];
+  if (counterexample) return describeCounterexample(attacked.runs, counterexample, check, meter);
+  const found = generated?.failures[check.index];
+  if (!found) return undefined;
+  const shrinking: Meter = { spend: () => meter.spend(0, "shrinking a failure") };
+  const shrunk = shrinkScenario(generated.scene, found, check.index, shrinking);
+  return describeScenario(generated.scene, shrunk, check, shrinking);
 }
 
 export function requireGradableScene(value: unknown): Run {
@@ -59,60 +97,8 @@ export function requireGradableScene(value: unknown): Run {
 }
 
 /** The finding for a check that no play has broken. */
-function reportUnbrokenCheck(id: string, check: string, attacked: ChecksAttack) {
-  const { sentences, createOutcome } = summarizeSearch(attacked);
-  const finding = findingOf(id, check, createOutcome(joinSentences(sentences)));
+function reportUnbrokenCheck(id: string, check: string, { sentences, isTested }: Summary) {
+  const says = joinSentences(sentences);
+  const finding = findingOf(id, check, isTested ? new Passed(says) : untested([says]));
   return withOrigin({ ...finding, phrased: collectPhrases(sentences) }, originOf(finding));
 }
-
-type Result = { readonly sentences: readonly Sentence[]; readonly createOutcome: (says: string) => Outcome };
-
-function summarizeSearch({ runs, survival }: ChecksAttack): Result {
-  const { tried, moves, isFinished, seeded, impossibleMove } = survival;
-  const { plays } = tried.everything;
-  if (!isFinished && seeded === undefined) return reportUntested(phrase("stoppedEarly"));
-  if (impossibleMove !== undefined) return reportUntested(phrase("couldNotMove", { move: impossibleMove }));
-  if (plays === 0 && moves > 0) return reportUntested(phrase("nothingToMove"), ...explainUnknownTypes(runs));
-  if (plays === 0 && runs.every(onlyStarts)) return reportUntested(phrase("nodesOnlyStart"));
-  const where = runs.length === 1 ? phrase("ownRun") : phrase("ownRunAndOthers", { count: runs.length - 1 });
-  if (plays === 0) return reportPassed(phrase("holdsIn", { runs: where }));
-  return reportPassed(phrase("holdsInPlays", { runs: where, count: plays }), ...describeDepth(survival));
-}
-
-/** A complete search of single moves needs no remark. */
-function describeDepth({ moves, seeded }: Survival): Sentence[] {
-  if (seeded === undefined) return moves > 1 ? [phrase("completeUpTo", { count: moves })] : [];
-  const sample = phrase("chosenBySeeds", { count: seeded.plays });
-  return seeded.moves === 0 ? [sample] : [phrase("completeUpTo", { count: seeded.moves }), sample];
-}
-
-const reportPassed = (...sentences: Sentence[]): Result => ({
-  sentences,
-  createOutcome: (says) => new Passed(says),
-});
-
-const reportUntested = (...sentences: Sentence[]): Result => ({
-  sentences,
-  createOutcome: (says) => untested([says]),
-});
-
-/** Explains the types in the goal's `lose` and `delay` that no node handles or sends. */
-function explainUnknownTypes(runs: readonly Run[]): string[] {
-  const { protocol } = runs[0]!;
-  const { goal } = protocol.picture!;
-  const { lose, delay } = (typeof goal === "object" && goal.faults) || {};
-  const sent = runs.flatMap((run) => executionOf(run).messages.map(messageType));
-  const known = [...new Set([...Object.keys(protocol.onMessage), ...sent])];
-  const named = [lose, delay].flatMap((types) => (typeof types === "object" ? types : []));
-  const unknown = [...new Set(named)].filter((type) => type !== "*" && !known.includes(type));
-  if (unknown.length === 0) return [];
-  const quoted = unknown.map((type) => `“${type}”`);
-  return [
-    `No message has the type ${listed(quoted, "or")}.`,
-    ...(known.length === 0
-      ? []
-      : [`In the goal's faults, choose from ${listed(known)}, and pick a link with between.`]),
-  ];
-}
-
-const onlyStarts = ({ metrics, names }: Run): boolean => metrics.events <= names.length;

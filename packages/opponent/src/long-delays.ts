@@ -1,22 +1,30 @@
-/** Attacks a repair with the delays that are longer than those of the menus, up to the goal's `longestDelayMs`. */
+/** Attacks a repair with the delays that are longer than those of the menus, as far as the model and the goal allow them. */
 import type { Run } from "@lightcone/simulation";
 import { listAllowedMoves } from "./allowed-moves.ts";
 import { type Attack, continueCount, countSearchedPlays, getSearchDepth } from "./attack.ts";
+import { Demands } from "./demands.ts";
 import type { Observer } from "./game.ts";
 import { attackRepair } from "./round.ts";
-import { type Plan, resolveGoal } from "./round-rules.ts";
+import { type Plan, resolveGoal, type RoundRules } from "./round-rules.ts";
 import type { OpponentMove } from "./schedule-move.ts";
 
-/** The limit of the work for one run, in events. This search can only refute, so it need not finish. */
+/** The limit of the work for a repair in a cell, in events. This search can only refute, so it need not finish. */
 const LONG_DELAYS_EFFORT = 60_000;
+
+export const USUAL_LONGEST_DELAY_MS = 600_000;
+
+/** Code that polls while it waits makes the run with the longest delay too large, so this one comes first. */
+const SHORTER_DELAY_MS = 10_000;
 
 type Options = { readonly meter: Observer; readonly effort?: number | undefined };
 
-/** The result of the usual search, unless a long delay refutes code that has survived it. */
-export function continueWithLongDelays(usual: Attack, run: Run, { meter, effort }: Options): Attack {
-  if (usual.kind !== "survived") return usual;
-  const long = attackWithLongDelays(run, { meter: continueCount(meter, countSearchedPlays(usual)), effort });
-  if (long === null) return usual;
+/** For a repair in a cell: the result of the usual search, unless a long delay refutes code that has survived it. */
+export function continueWithLongDelays(usual: Attack, run: Run, options: Options): Attack {
+  const rules = usual.kind === "survived" ? readLongDelayRules(run, new Demands()) : null;
+  if (usual.kind !== "survived" || rules === null) return usual;
+  const { effort = LONG_DELAYS_EFFORT } = options;
+  const meter = continueCount(options.meter, countSearchedPlays(usual));
+  const long = attackRepair(run, rules, { meter, effort });
   if (long.kind !== "survived") return long;
   const { buttons, everything } = usual.tried;
   return {
@@ -25,29 +33,35 @@ export function continueWithLongDelays(usual: Attack, run: Run, { meter, effort 
   };
 }
 
-/** Null if the goal allows no such delays. A repair may give up after one, so it has no duties here. */
-export function attackWithLongDelays(
-  run: Run,
-  { meter, effort = LONG_DELAYS_EFFORT }: Options,
-): Attack | null {
+/** Null if there are no such delays. A repair may give up after one, so it has no duties here. */
+export function readLongDelayRules(run: Run, demands: Demands): RoundRules | null {
   const given = resolveGoal(run);
-  const forMs = given?.faults?.longestDelayMs;
-  if (given === undefined || forMs === undefined) return null;
+  // Without a baseline, only the author knows whether any code can survive them.
+  const limitMs = given?.faults?.longestDelayMs ?? (demands.hasBaseline ? USUAL_LONGEST_DELAY_MS : undefined);
+  if (given === undefined || limitMs === undefined) return null;
   const { duty: _duty, solution: _solution, ...goal } = given;
-  const usual = listAllowedMoves(run, goal);
-  const long = listAllowedMoves(run, goal, { hasButtons: false })
-    .filter(({ actions }) => actions[0]!.kind === "delay")
-    .map(({ name, actions }) => ({ name, actions: [{ ...actions[0]!, forMs }], isLong: true }));
-  const rules = {
+  const delays = listAllowedMoves(run, goal, { hasButtons: false }).filter(
+    ({ actions }) => actions[0]!.kind === "delay",
+  );
+  if (delays.length === 0) return null;
+  const lengths = limitMs > SHORTER_DELAY_MS ? [SHORTER_DELAY_MS, limitMs] : [limitMs];
+  const long = lengths.flatMap((forMs, place) =>
+    delays.map(({ name, actions }) => ({
+      name,
+      actions: [{ ...actions[0]!, forMs }],
+      aboveMs: lengths[place - 1] ?? 0,
+    })),
+  );
+  return {
     goal,
-    plans: planLongDelays(usual, long, getSearchDepth(given)),
+    plans: planLongDelays(listAllowedMoves(run, goal), long, getSearchDepth(given)),
     always: [],
     scripted: [],
     hasChecks: run.protocol.picture?.checks !== undefined,
     listsAttacks: false,
-    countsOnlyFirstCheck: true,
+    hasLongDelays: true,
+    demands,
   };
-  return attackRepair(run, rules, { meter, effort });
 }
 
 /** One plan for each turn at which the first long delay can come. */

@@ -2,6 +2,7 @@
 import { type Meter, Mistake, replay, type Run } from "@lightcone/simulation";
 import { isLive, loadedSeeds, untilException } from "@lightcone/simulation/parts";
 import { type Attack, attack, continueCount, type Counterexample, countSearchedPlays } from "./attack.ts";
+import type { Demands } from "./demands.ts";
 import { getErrorMessage, type Observer } from "./game.ts";
 import { continueWithLongDelays } from "./long-delays.ts";
 import { measureRun } from "./plays.ts";
@@ -20,11 +21,18 @@ const WHOLE_EFFORT = 15_000;
 
 /** Loaded dice miss a failure that needs a draw from the middle of its range, so this many seeds are ordinary. */
 const WHOLE_SEEDS = 2;
+const MOST_LOADED_SEEDS = 8;
 
 /** Each pass gets an equal share of the effort. A rare coincidence needs many seeds, and a long attack needs much work for each. */
 const SEEDS_BY_PASS = [100, 5];
 
-type Options = { readonly meter: Meter; readonly checksDuty: boolean; readonly effort: number };
+type Options = {
+  readonly meter: Meter;
+  readonly checksDuty: boolean;
+  readonly effort: number;
+  /** For a scene with checks. Its `effort` also covers the whole searches. */
+  readonly demands?: Demands;
+};
 
 /** What the runs so far have cost, and the most numbers of each kind that one of them has drawn. */
 type Seen = { spent: number; plain: number; loadable: number };
@@ -33,7 +41,8 @@ type Trial = { readonly choiceSeed: number; readonly effort: number };
 
 export const hasDrawn = ({ trace: { draws } }: Run): boolean => draws.plain + draws.loadable > 0;
 
-export function attackWithOtherSeeds(run: Run, { meter, checksDuty, effort }: Options): SeedsResult {
+export function attackWithOtherSeeds(run: Run, options: Options): SeedsResult {
+  const { meter, effort, demands } = options;
   const seen: Seen = { spent: 0, ...run.trace.draws };
   const observer: Observer = {
     spend: (...progress) => meter.spend(...progress),
@@ -45,8 +54,10 @@ export function attackWithOtherSeeds(run: Run, { meter, checksDuty, effort }: Op
   };
   let seeds = 0;
   let plays = 0;
-  for (const trial of planTrials(run, seen, effort)) {
-    const result = runTrial(trial, run, continueCount(observer, plays), checksDuty);
+  const wholeEffort = demands ? effort / (WHOLE_SEEDS + MOST_LOADED_SEEDS) : WHOLE_EFFORT;
+  for (const trial of planTrials(run, seen, effort, wholeEffort)) {
+    if (demands && seen.spent > effort) break;
+    const result = runTrial(trial, run, continueCount(observer, plays), options);
     if (result === null || result.kind === "unjudged") continue;
     if (result.kind !== "survived") return { ...result, choiceSeed: trial.choiceSeed };
     seeds++;
@@ -56,7 +67,7 @@ export function attackWithOtherSeeds(run: Run, { meter, checksDuty, effort }: Op
 }
 
 /** Services get a few whole searches, most with loaded dice. Draws that cannot be loaded need many short searches instead. */
-function* planTrials(run: Run, seen: Readonly<Seen>, effort: number): Generator<Trial> {
+function* planTrials(run: Run, seen: Readonly<Seen>, effort: number, wholeEffort: number): Generator<Trial> {
   const ownSeed = run.options.choiceSeed ?? run.options.seed;
   let latest = 0;
   function nextSeed(): number {
@@ -65,8 +76,8 @@ function* planTrials(run: Run, seen: Readonly<Seen>, effort: number): Generator<
     return latest;
   }
   if (isLive(run.protocol)) {
-    for (let count = 0; count < WHOLE_SEEDS; count++) yield { choiceSeed: nextSeed(), effort: WHOLE_EFFORT };
-    for (const choiceSeed of loadedSeeds(seen.loadable)) yield { choiceSeed, effort: WHOLE_EFFORT };
+    for (const choiceSeed of loadedSeeds(seen.loadable)) yield { choiceSeed, effort: wholeEffort };
+    for (let count = 0; count < WHOLE_SEEDS; count++) yield { choiceSeed: nextSeed(), effort: wholeEffort };
     if (seen.plain === 0) return;
   }
   const before = seen.spent;
@@ -81,7 +92,7 @@ function runTrial(
   { choiceSeed, effort }: Trial,
   original: Run,
   meter: Observer,
-  checksDuty: boolean,
+  { checksDuty, demands }: Options,
 ): Attack | null {
   try {
     const run = untilException(() => replay(original, { choiceSeed }, meter));
@@ -89,12 +100,12 @@ function runTrial(
     const thrown = getErrorMessage(run);
     if (thrown !== undefined) return { kind: "threw", turns: [], script: [], thrown };
     if (!checksDuty) return attack(run, { meter, effort, checksDuty });
-    const rules = readRoundRules(run);
+    const rules = readRoundRules(run, demands);
     const usual =
       rules === null
         ? attack(run, { meter, effort })
         : attackRepair(run, rules, { meter, effort, beginsWithDuties: true });
-    return usual && continueWithLongDelays(usual, run, { meter, effort });
+    return usual && !demands ? continueWithLongDelays(usual, run, { meter, effort }) : usual;
   } catch (error) {
     if (error instanceof Mistake) return null;
     throw error;

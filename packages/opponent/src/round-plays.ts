@@ -24,6 +24,9 @@ export const SETTLE_LIMITS = {
   checked: { events: 100, eventsForTimeout: 3_000 },
 };
 
+/** Code may poll all through a long delay. Such a play is left out once it has added this many events to the run. */
+const LONGEST_WAIT = 8_000;
+
 /** The number of extended plays from which a forecast is made. */
 const FORECAST_BASIS = 5;
 
@@ -55,6 +58,8 @@ export class RoundPlays {
   private readonly limits: SettleLimits;
   /** Whether a run may end once it is quiescent. Only failed checks get a second, longer look. */
   private readonly endsWhenQuiescent: boolean;
+  /** The limit for one run. */
+  private mostEvents = Infinity;
   private viewedGame: Game | undefined;
   private settledViewed: Position | undefined;
   private readonly judged: Game;
@@ -230,12 +235,15 @@ export class RoundPlays {
     // Checks are about the whole scene, whose own requests and faults may come after the horizon of a move.
     const least = this.rules.hasChecks ? this.start.execution.endedAt : 0;
     const until = Math.max(least, Math.max(...ends) + horizonOf(this.start));
+    if (this.rules.hasLongDelays) this.mostEvents = this.run.metrics.events + LONGEST_WAIT;
     try {
       const next = this.after([...earlier, { ...scheduled, until }], limits);
       return objectionTo(position, scheduled.now, next.execution) === null ? next : null;
     } catch (error) {
       if (error instanceof Mistake) return null;
       throw error;
+    } finally {
+      this.mostEvents = Infinity;
     }
   }
 
@@ -249,8 +257,17 @@ export class RoundPlays {
   }
 
   private createCountingGame(run: Run): Game {
-    const game = createGame(run, this.meter);
+    let events = 0;
+    const spend: Observer["spend"] = (spent) => {
+      this.meter.spend(spent);
+      events += spent;
+      if (events <= this.mostEvents) return;
+      this.spent += events;
+      throw new Mistake("The run with this delay is too long to be judged.");
+    };
+    const game = createGame(run, { spend, onRun: this.meter.onRun });
     const after = (turns: readonly Turn[]) => {
+      events = 0;
       const position = game.after(turns);
       this.spent += measurePlay({ position, script: [] });
       return position;

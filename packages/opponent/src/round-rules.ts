@@ -4,6 +4,7 @@ import { goalWithChecks, type StoredMove } from "@lightcone/simulation/parts";
 import { storedMove } from "@lightcone/simulation/stored-move";
 import { listAllowedMoves } from "./allowed-moves.ts";
 import { getSearchDepth } from "./attack.ts";
+import { Demands } from "./demands.ts";
 import type { OpponentMove } from "./schedule-move.ts";
 
 export type Duty = NonNullable<NonNullable<Goal<unknown>["repair"]>["duties"]>[number];
@@ -20,16 +21,18 @@ export type RoundRules = {
   readonly hasChecks: boolean;
   /** Whether the author has listed the attacks, each of which must then be possible. */
   readonly listsAttacks: boolean;
-  /** Whether only the first check counts, or the goal itself. */
-  readonly countsOnlyFirstCheck?: boolean;
+  /** Whether the plans are those with long delays. */
+  readonly hasLongDelays?: boolean;
+  readonly demands: Demands;
 };
 
 /** Null for a scene with neither checks nor attacks. Throws a `Mistake` for the name of an unknown move. */
-export function readRoundRules(run: Run): RoundRules | null {
+export function readRoundRules(run: Run, demands = new Demands()): RoundRules | null {
   const { picture = {} } = run.protocol;
   const hasChecks = picture.checks !== undefined;
   const goal = resolveGoal(run);
-  if (goal?.repair?.attacks === undefined) return hasChecks ? deriveRulesFromChecks(run, goal) : null;
+  if (goal?.repair?.attacks === undefined)
+    return hasChecks ? deriveRulesFromChecks(run, goal, demands) : null;
   const { attacks, moves, duties = [] } = goal.repair;
   const known = Object.entries({ ...picture.moves, ...moves }).map(([name, move]) => storedMove(name, move));
   function requireMove(wanted: string): StoredMove {
@@ -48,6 +51,7 @@ export function readRoundRules(run: Run): RoundRules | null {
     ),
     hasChecks,
     listsAttacks: true,
+    demands,
   };
 }
 
@@ -67,8 +71,8 @@ export function overrideRules(run: Run, rules: OtherRules | undefined): Run {
 }
 
 /** The opponent has the reader's moves, in any order. Without a goal it has none. */
-function deriveRulesFromChecks(run: Run, goal: Goal<unknown> | undefined): RoundRules {
-  const rules = { always: [], scripted: [], hasChecks: true, listsAttacks: false };
+function deriveRulesFromChecks(run: Run, goal: Goal<unknown> | undefined, demands: Demands): RoundRules {
+  const rules = { always: [], scripted: [], hasChecks: true, listsAttacks: false, demands };
   if (goal === undefined) return { ...rules, goal: { text: "" }, plans: [] };
   const choices = listAllowedMoves(run, goal);
   // Each turn begins with another move, so that two customers are tried before the same one twice.

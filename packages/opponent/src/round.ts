@@ -1,5 +1,5 @@
 /** Judges a repair by the attacks and the duties of its second round. */
-import { goalOf, horizonOf, movesIn, outcomeOf, type Position } from "@lightcone/diagrams/game";
+import { goalOf, horizonOf, type Position } from "@lightcone/diagrams/game";
 import type { Run } from "@lightcone/simulation";
 import {
   type Attack,
@@ -11,13 +11,13 @@ import {
 } from "./attack.ts";
 import { checkDuty } from "./duty.ts";
 import { createGame, type Observer } from "./game.ts";
+import { judgePosition } from "./judge-position.ts";
 import { serializeEdits } from "./name-move.ts";
 import { hasUnansweredRequest, outlastsPatience } from "./patience.ts";
 import { findFailingBeginning, isEndless } from "./plain-run.ts";
 import { measureRun } from "./plays.ts";
-import { findFailedDuty, listFailedChecks, RoundPlays } from "./round-plays.ts";
+import { findFailedDuty, RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
-import { findReachedLimit } from "./run-limits.ts";
 import { followScript } from "./script.ts";
 
 /** The limit of the work, in events. */
@@ -63,6 +63,7 @@ export class Round {
   private readonly rules: RoundRules;
   private readonly meter: Observer;
   private readonly played: RoundPlays;
+  private readonly ownDelayMs: number;
 
   /** @param isCoarse whether to move only at the first of several similar events */
   constructor(run: Run, rules: RoundRules, meter: Observer, isCoarse = false) {
@@ -70,6 +71,8 @@ export class Round {
     this.rules = rules;
     this.meter = meter;
     this.played = new RoundPlays(run, rules, meter, isCoarse);
+    const actions = rules.plans.flat(2).flatMap((move) => move.actions);
+    this.ownDelayMs = Math.max(0, ...actions.map(({ kind, forMs = 0 }) => (kind === "delay" ? forMs : 0)));
   }
 
   /** The work so far, in events. */
@@ -171,11 +174,12 @@ export class Round {
   }
 
   private judge(position: Position): Counterexample | null {
-    const counterexample = judgePosition(position);
-    if (counterexample === null) return null;
-    const countsOnlyHarm =
-      this.rules.countsOnlyFirstCheck || outlastsPatience(position, this.plain.execution);
-    return countsOnlyHarm ? restrictToFirstCheck(counterexample) : counterexample;
+    const { demands, hasLongDelays = false } = this.rules;
+    return demands.weigh(position, judgePosition(position), {
+      hasLongDelay: hasLongDelays,
+      ownDelayMs: this.ownDelayMs,
+      outlastsPatience: () => outlastsPatience(position, this.plain.execution),
+    });
   }
 
   private trySolution(): Counterexample | null {
@@ -191,29 +195,4 @@ export class Round {
       yield judgePosition(position, isComplete ? findFailedDuty(position) : scripted.duty.text);
     }
   }
-}
-
-/** The part of a counterexample that counts against the first check. */
-function restrictToFirstCheck(counterexample: Counterexample): Counterexample | null {
-  const breaksFirstCheck =
-    counterexample.kind === "won" ||
-    counterexample.kind === "threw" ||
-    counterexample.failedChecks?.includes(0);
-  return breaksFirstCheck ? { ...counterexample, countsOnlyFirstCheck: true } : null;
-}
-
-function judgePosition(position: Position, duty = findFailedDuty(position)): Counterexample | null {
-  const { turns, execution, thrown } = position;
-  const failed = listFailedChecks(position);
-  const play = {
-    turns,
-    script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`),
-    ...(failed.length > 0 && { failedChecks: failed, events: execution.total }),
-  };
-  const outcome = outcomeOf(position);
-  const limit = findReachedLimit(execution);
-  if (outcome !== "open" && outcome !== "out of moves")
-    return { kind: outcome, ...play, ...(thrown && { thrown }), ...(limit && { limit }) };
-  if (execution.appearance?.failedOptions?.includes("missed")) return { kind: "unjudged", ...play };
-  return duty === undefined ? null : { kind: "idle", duty, ...play };
 }

@@ -22,8 +22,8 @@ import { listPendingEvents } from "./settle.ts";
 /** A move with its moment and its edits. */
 export type ScheduledMove = Omit<Turn, "until">;
 
-/** A long delay takes only the lengths that exceed the one of the menus. */
-export type OpponentMove = StoredMove & { readonly isLong?: boolean };
+/** A long delay has `aboveMs`. It takes only the lengths that exceed this one, and that of the menus. */
+export type OpponentMove = StoredMove & { readonly aboveMs?: number };
 
 /** A move whose shorter forms must still be longer than `aboveMs`. */
 export type LongestMove = { readonly scheduled: ScheduledMove; readonly aboveMs: number };
@@ -45,7 +45,7 @@ export function* scheduleMove(
 ): Generator<LongestMove> {
   const only = move.actions.length === 1 ? move.actions[0] : undefined;
   if (only?.kind === "lose" || only?.kind === "delay") {
-    yield* scheduleMessageFaults(position, only.kind, only, { ...timing, isLong: move.isLong ?? false });
+    yield* scheduleMessageFaults(position, only.kind, only, timing, move.aboveMs);
     return;
   }
   const earlier = position.turns.flatMap(({ edits }) => edits);
@@ -90,7 +90,8 @@ function* scheduleMessageFaults(
   position: Position,
   kind: MessageFault,
   action: StoredAction,
-  { isCoarse, isLong }: Timing & { readonly isLong: boolean },
+  { isCoarse }: Timing,
+  leastMs: number | undefined,
 ): Generator<LongestMove> {
   const { execution, staging } = position;
   const first = findEarliestTime(position);
@@ -100,8 +101,8 @@ function* scheduleMessageFaults(
     const { at } = execution.events[sentBy]!;
     const fits = isTargetOf(execution, execution.envelopes[envelope]!, action);
     if (!fits || !canStrike(envelope) || (at >= first && !senders.has(sentBy))) continue;
-    const aboveMs = isLong ? lateMs(staging, envelope) : 0;
-    if (isLong && action.forMs! <= aboveMs) continue;
+    const aboveMs = leastMs === undefined ? 0 : Math.max(leastMs, lateMs(staging, envelope));
+    if (leastMs !== undefined && action.forMs! <= aboveMs) continue;
     const moment = getMoment(position, Math.max(first, at));
     const injector = createFaultInjector(staging, moment);
     const edits =

@@ -220,11 +220,18 @@ const ask = z.object({
   entryPoints: z.optional(z.array(entryPoint)),
 }) satisfies z.ZodMiniType<Ask>;
 
+const baseline = z.object({
+  violates: z.array(z.string()),
+  breaksUnderLongDelays: z.array(z.string()),
+  usualDelayMs: z.number(),
+});
+
 const request = z.object({
   chain: z.array(cell).check(z.minLength(1)),
   seed: z.number(),
   budget: count,
   failingSeeds: z.optional(z.array(z.number())),
+  opponent: z.optional(z.object({ baseline })),
   sharesData: z.optional(z.boolean()),
   listsHandlerErrors: z.optional(z.boolean()),
   sharesCode: z.optional(z.boolean()),

@@ -112,18 +112,22 @@ type Conventions = {
   readonly clients: Clients;
   /** Runs in the first event of each life of a node, after its service has been called. */
   readonly onStart?: (process: Process) => void;
+  readonly patienceMs?: number;
 };
 
 export function protocolOf<Facts>(
   services: Readonly<Record<string, Service>>,
   options: ServiceOptions<Facts>,
-  { clients, onStart }: Conventions,
+  { clients, onStart, patienceMs }: Conventions,
 ): ServiceProtocol<Facts> {
   const names = checkedNames(services);
   checkedOptions("defineServices", options, ["name", "entry", "crashes", "startDate", ...passedOn]);
   const { entry = names[0]!, view = viewOf, crashes, startDate, ...rest } = options;
   const isLoaded = Object.values(services).some((service) => placeInStack in service);
-  const surroundings = readSurroundings({ crashes, startDate }, isLoaded);
+  const surroundings = {
+    ...readSurroundings({ crashes, startDate }, isLoaded),
+    ...(patienceMs !== undefined && { patienceMs }),
+  };
   if (!names.includes(entry))
     throw new Mistake(`defineServices({ entry }) is "${entry}": use one of ${names.join(", ")}.`);
 

@@ -47,11 +47,10 @@ function pairsOf({ body, headers }: Content, hasLength: boolean, usual?: Fields)
   const inferred: Record<string, string> = {};
   if (body !== undefined) inferred["content-type"] = plainText;
   if (hasLength) inferred["content-length"] = String(byteLengthOf(body ?? ""));
-  return Object.entries(Object.assign(inferred, usual, headers)).flatMap(([name, lines]) =>
-    String(lines)
-      .split("\n")
-      .map((value): Pair => [name, value]),
-  );
+  const pairs: Pair[] = [];
+  for (const [name, lines] of Object.entries(Object.assign(inferred, usual, headers)))
+    for (const value of String(lines).split("\n")) pairs.push([name, value]);
+  return pairs;
 }
 
 /** The request that a handler gets. */

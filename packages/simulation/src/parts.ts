@@ -45,7 +45,14 @@ export { checkProtocol } from "./protocol/define-protocol.ts";
 export { type AnyProtocol, type Tagged } from "./protocol/protocol.ts";
 export { DEFAULT_SEED } from "./engine/options.ts";
 export { hasLoadedDraw, loadedSeeds } from "./engine/live/loaded-dice.ts";
-export { asLive, isLive, resumedAtIn, type Surroundings, surroundingsOf } from "./protocol/live.ts";
+export {
+  asLive,
+  isLive,
+  resumedAtIn,
+  type Surroundings,
+  surroundingsOf,
+  withSurroundings,
+} from "./protocol/live.ts";
 export type { ConnectionEnd } from "./engine/live/connections.ts";
 export { type LiveRun, liveRun, type NodeReports } from "./engine/live/live-run.ts";
 export { describeServices, factGapsIn } from "./sweep/facts-and-errors.ts";
@@ -59,7 +66,13 @@ export { readView } from "./views/read-view.ts";
 export { type Allowed, allowedBy } from "./views/allowed.ts";
 export { casesOf, writtenCases } from "./views/cases.ts";
 export { goalWithChecks } from "./views/checked-goal.ts";
-export { type CheckFailure, type CheckResult, listChecks, unansweredIn } from "./views/checks.ts";
+export { type CheckFailure, type CheckResult, listChecks, resultsOf } from "./views/checks.ts";
+export { unansweredIn } from "./views/answers.ts";
+export type { GeneratedRequest, Limits, Scenarios } from "./views/scenarios.ts";
+export type { SceneFault } from "./views/scene-faults.ts";
+export { endOfRun } from "./views/narration.ts";
+export { type Interceptor, type SentMessage, UnseenRun } from "./engine/unseen-run.ts";
+export { type Draws, drawsOf, shuffled } from "./faults/random-plan.ts";
 export { deferRun } from "./runs/defer-run.ts";
 export { shownRunOf } from "./trace/shown-run.ts";
 export type { StoredGoal } from "./views/goal.ts";

@@ -9,7 +9,7 @@ import {
   type Task,
 } from "@lightcone/mdx";
 import { address } from "../address.ts";
-import type { ReadCourse } from "../content.ts";
+import { type ReadCourse, withBaselines } from "../content.ts";
 import { labTitle } from "../labs/lab-title.ts";
 import { inLanguage } from "../language.ts";
 import { formerLessons } from "../moved.tsx";
@@ -18,13 +18,16 @@ import { packages } from "../release.ts";
 import { tasksIn } from "./assigned.ts";
 
 /** Everything that the page of an assignment needs to check answers. The pages of its lessons and labs publish the same code. */
-export function assignmentData(assignment: Assignment, course: ReadCourse): AssignmentData {
+export async function assignmentData(assignment: Assignment, course: ReadCourse): Promise<AssignmentData> {
   const tasks = tasksIn(assignment, course);
   const ofExercises = tasks.filter((task) => "exercise" in task);
   const ofLabs = tasks.filter((task) => "lab" in task);
   const labs = [...new Set(ofLabs.map(({ lab }) => lab))];
+  const judged = new Map<LessonIR, LessonIR>();
+  for (const { lesson } of ofExercises)
+    judged.set(lesson, judged.get(lesson) ?? (await withBaselines(lesson)));
   const assigned = (lesson: LessonIR) => ({
-    ...publishedCode(lesson),
+    ...publishedCode(judged.get(lesson)!),
     formerLessons: formerLessons(course, lesson),
     questions: [...lesson.questions.map(({ id }) => id), ...lesson.inputs.map(({ name }) => toInputId(name))],
   });
@@ -39,7 +42,7 @@ export function assignmentData(assignment: Assignment, course: ReadCourse): Assi
         href: `${pageOf(lesson)}#exercise-${exercise.id}`,
         start: exercise.start.text,
         tasks: [{ points }],
-        test: exerciseTest(exercise),
+        test: exerciseTest(judged.get(lesson)!.exercises.find(({ id }) => id === exercise.id)!),
         hasFinalTest: exercise.finalTest !== undefined,
       })),
       ...labs.map((lab) =>

@@ -13,12 +13,13 @@ import { choiceDrift, writeChoices } from "../recordings/recorded-choices.ts";
 import { runLesson, type LessonRun, type Outputs } from "./run-lesson.ts";
 import type { CheckContext, OpenContext } from "../cells/context.ts";
 import { judgedDrift, readJudged, writeJudged } from "../recordings/exercise-recording.ts";
+import type { JudgedExercise } from "../exercises/judge-exercises.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
-import { scenesIn } from "../games/ask-with-answer.ts";
+import { type Scene, scenesIn } from "../games/ask-with-answer.ts";
 import { notesOnEndlessTimers } from "../games/endless-timers.ts";
-import { longDelayWarnings } from "../games/long-delays.ts";
 import { explainMisjudged } from "../games/misjudged.ts";
+import { findUnusedScenarios, noteExcusedChecks, noteNeedlessCases } from "../games/scenarios.ts";
 import { type Unheard, withUnheard } from "../games/unheard.ts";
 import { answersOf, checkRepairs } from "../games/check-repairs.ts";
 import { openCourseAt } from "../course/load.ts";
@@ -83,15 +84,12 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
     ...(run.ok ? (run.warnings ?? []) : run.problems),
     ...(loaded.ok && results.length === lesson.cells.length ? drawingProblems(reader, lesson, results) : []),
     ...games.problems,
+    ...(loaded.ok ? findUnusedScenarios(lesson, results) : []),
     ...(await checkRepairs(context, { ...lesson, repairs }, results)),
     ...atStage("recording", lesson, drift.problems),
   ];
   const scenes = scenesIn(context, lesson, results);
   const problems = await explained(context, lesson, { results, problems: found }, games.unheard);
-  for (const scene of scenes) {
-    const isFaulty = problems.some((one) => one.scene === scene.exercise.scene && !one.isUnrecorded);
-    if (run.ok && !isFaulty) problems.push(...(await longDelayWarnings(scene)));
-  }
   const isWhole = loaded.ok && run.ok && repairs.length === (lesson.repairs ?? []).length;
   // Other courses must still pass after an upgrade, which outdates all their checksums.
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
@@ -99,13 +97,26 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   const notes = [...drift.notes];
   if (isWhole && !isIncluded(entry.path) && !problems.some(isError)) {
     if (!context.endings) notes.push(...(await notesOnEndings(reader, lesson, results)));
-    for (const scene of scenes) notes.push(...(await notesOnEndlessTimers(scene)));
+    for (const scene of scenes) notes.push(...(await notesOnScene(scene, run.judged)));
   }
   return {
     problems: inReadingOrder(problems, lesson.file),
     ...(isWhole && { passed: { ...run, notes } }),
     ...(context.endings && { endings: games.endings }),
   };
+}
+
+async function notesOnScene(scene: Scene, judged: readonly JudgedExercise[]): Promise<string[]> {
+  const { context, exercise } = scene;
+  if (context.quick && !context.again) return [];
+  return [
+    ...noteExcusedChecks(
+      scene,
+      judged.find(({ id }) => id === exercise.id)!,
+    ),
+    ...(await notesOnEndlessTimers(scene)),
+    ...(await noteNeedlessCases(scene)),
+  ];
 }
 
 /** The problems of each file in the order of its lines, beginning with the lesson's own file. Outdated recordings come last. */

@@ -126,6 +126,7 @@ export async function runLesson(
       only: sound.exercises.filter((exercise) => sourcesOf(exercise).every(isSoundFile)),
       recorded: recorded?.judged ?? [],
       quick,
+      isThorough: recorded !== undefined && !quick,
     });
     problems.push(...inAnswers, ...warnings);
     if (problems.some(isError) || countParts(sound) < countParts(lesson)) return failure(results);

@@ -103,5 +103,6 @@ function forGrading(
     room -= evidence.length;
     return { ...plain, evidence };
   });
-  return stringify({ passes: judgment.passes, verdict: judgment.verdict, findings, isSeeded });
+  const { passes, verdict, baseline } = judgment;
+  return stringify({ passes, verdict, findings, baseline, isSeeded });
 }

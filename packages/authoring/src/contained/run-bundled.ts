@@ -21,8 +21,16 @@ const findings = z.array(
 );
 /** The test has asked for the offset of its seeds, so private seeds change it. */
 const isSeeded = z.literal(true).optional();
+/** Only the solution of an exercise that names a scene has one. */
+const baseline = z
+  .object({
+    violates: z.array(z.string()),
+    breaksUnderLongDelays: z.array(z.string()),
+    usualDelayMs: z.number(),
+  })
+  .optional();
 const schema = z.union([
-  z.object({ passes: z.boolean(), verdict: line, findings, isSeeded }),
+  z.object({ passes: z.boolean(), verdict: line, findings, baseline, isSeeded }),
   z.object({ error: line, isSeeded }),
 ]);
 

@@ -1,6 +1,7 @@
 import type { LessonExercise, LessonIR } from "@lightcone/mdx";
 import { rankReasons, toTestId } from "@lightcone/cells/exercises";
 import type { CellResult } from "@lightcone/cells/runtime";
+import type { Baseline, OpponentSettings, TaskRules } from "@lightcone/base";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
 import { type Problem, type Stage } from "../course/problem.ts";
@@ -23,6 +24,9 @@ export type JudgedExercise = {
   readonly solution: string;
   /** The reason for failing that the feedback of each wrong answer explains, by the answer's name. */
   readonly wrong: Readonly<Record<string, string>>;
+  /** Only for an exercise that names a scene. */
+  readonly baseline?: Baseline | undefined;
+  readonly rules?: TaskRules | undefined;
   /** The sentences of the checks that each wrong answer fails. Only for an exercise that is recorded in the first format. */
   readonly failing?: Readonly<Record<string, readonly string[]>>;
 };
@@ -91,7 +95,12 @@ type Scope = {
   readonly recorded?: readonly JudgedExercise[];
   /** Judges only the solution, the first wrong answer and new wrong answers of a recorded exercise, and keeps the other verdicts. */
   readonly quick?: boolean | undefined;
+  /** Whether the opponent attacks a solution for longer than a reader's answer. */
+  readonly isThorough?: boolean;
 };
+
+/** The shares of the usual budget with which the opponent attacks a solution. */
+const EFFORT = { quick: 0.05, thorough: 4 };
 
 /**
  * Judges all answers to the exercises of a lesson. Right answers must pass, and the others must fail. Each wrong answer must fail for
@@ -100,7 +109,7 @@ type Scope = {
 export async function judgeExercises(
   lesson: LessonIR,
   options: ExecuteOptions,
-  { recorded = [], quick = false, only = lesson.exercises }: Scope = {},
+  { recorded = [], quick = false, isThorough = false, only = lesson.exercises }: Scope = {},
 ): Promise<{ readonly judged: readonly JudgedExercise[]; readonly problems: readonly Problem[] }> {
   const exercises = only.map((exercise) => ({
     exercise,
@@ -114,10 +123,24 @@ export async function judgeExercises(
   );
   // A scene's search can be long, and its other verdicts mean nothing while it refutes the solution.
   const waits = ({ exercise, variant }: Trial) => exercise.scene !== undefined && variant.role !== "solution";
-  const early = await run(tried.filter((trial) => !waits(trial)));
-  const isSolved = ({ exercise }: Trial) =>
-    early.some((one) => one.exercise === exercise && judgmentIn(one.result)?.passes);
-  const late = await run(tried.filter(waits).filter(isSolved));
+  const findShortcut = (exercise: LessonExercise) =>
+    quick ? recorded.find(({ id }) => id === exercise.id)?.baseline : undefined;
+  const first = await run(
+    tried.filter((trial) => !waits(trial)),
+    (exercise) => ({ isSolution: true, ...(findShortcut(exercise) && { effort: EFFORT.quick }) }),
+  );
+  const judgeFirst = (exercise: LessonExercise) =>
+    judgmentIn(solutionIn(first.filter((one) => one.exercise === exercise))!.result);
+  const findBaseline = (exercise: LessonExercise) => findShortcut(exercise) ?? judgeFirst(exercise)?.baseline;
+  const isSolved = ({ exercise }: Trial) => judgeFirst(exercise)?.passes;
+  const longer = await run(
+    first.filter((trial) => isThorough && trial.exercise.scene !== undefined && isSolved(trial)),
+    () => ({ isSolution: true, effort: EFFORT.thorough }),
+  );
+  const early = first.map((one) => longer.find(({ variant }) => variant === one.variant) ?? one);
+  const late = await run(tried.filter(waits).filter(isSolved), (exercise) => ({
+    baseline: findBaseline(exercise),
+  }));
   const results = [...early, ...late];
   const judged: JudgedExercise[] = [];
   const problems: Problem[] = [];
@@ -135,15 +158,20 @@ export async function judgeExercises(
       id: exercise.id,
       solution: solved?.verdict ?? "",
       wrong,
+      ...(solved?.baseline && { baseline: findBaseline(exercise) }),
+      ...(solved?.rules && { rules: solved.rules }),
       ...(failing && { failing }),
     });
   }
   return { judged, problems };
 
-  async function run(trials: readonly Trial[]): Promise<Tried[]> {
-    const requests = trials.map(({ exercise, variant }) => judgeRequest(lesson, exercise, variant.text));
+  async function run(trials: readonly Trial[], instruct: (exercise: LessonExercise) => OpponentSettings) {
+    const requests = trials.map(({ exercise, variant }) => ({
+      ...judgeRequest(lesson, exercise, variant.text),
+      ...(exercise.scene !== undefined && { opponent: instruct(exercise) }),
+    }));
     const outcomes = requests.length === 0 ? [] : await execute(requests, options);
-    return trials.map((trial, place) => ({ ...trial, result: outcomes[place]! }));
+    return trials.map((trial, place): Tried => ({ ...trial, result: outcomes[place]! }));
   }
 }
 

@@ -39,7 +39,7 @@ export function refutationProblem(
       hint: `Without a timeout, a \`fetch\` waits forever if a message is lost. Give it one, such as \`signal: AbortSignal.timeout(500)\`. If it need not survive a loss, remove that from the scene or its goal.`,
     };
   if (refused === undefined) {
-    const advice = " If it need not survive such faults, remove them from the scene or its goal.";
+    const advice = " If it need not survive such faults, remove them from the scene, its goal or its limits.";
     const hint = failure.hint + (runs.every(hasFault) ? advice : "");
     return { ...failure, details, hint, failedChecks: broken.map(({ id }) => id) };
   }
@@ -61,7 +61,7 @@ const evidenceIn = ({ findings }: Judgment) => findings.map(({ check, says }) =>
 /** What to say if the opponent cannot refute a wrong answer. */
 export const unrefutedAnswer = (judgment: Judgment) => ({
   details: evidenceIn(judgment),
-  hint: "Make the scene's checks stricter, or add a case. If the mistake needs another fault or a second one, allow more `faults` or `moves` in the goal.",
+  hint: "Make the scene's checks stricter. If the mistake needs other requests, give the scene `scenarios` with wider `limits`, or a case. If it needs another fault or a second one, allow that in the limits, or allow more `faults` or `moves` in the goal.",
   isUnrefuted: true,
 });
 

@@ -29,15 +29,15 @@ const mostStallSeconds = 5;
 export async function judgeMutants(
   course: Pick<CourseReader, "pathOf">,
   lesson: LessonIR,
-  verdicts: readonly Pick<JudgedExercise, "id">[],
+  verdicts: readonly Pick<JudgedExercise, "id" | "baseline">[],
   given: ExecuteOptions,
 ): Promise<MutatedExercise[]> {
   const runners: Runner[] = [];
   const options = { ...given, runners, stallSeconds: Math.min(given.stallSeconds, mostStallSeconds) };
   const judged: MutatedExercise[] = [];
   try {
-    for (const { id } of verdicts) {
-      const exercise = lesson.exercises.find((each) => each.id === id)!;
+    for (const { id, baseline } of verdicts) {
+      const exercise = { ...lesson.exercises.find((each) => each.id === id)!, baseline };
       const mutants = mutantsOf(exercise.solution.text);
       let survivors = mutants;
       const stopped: Mutant[] = [];

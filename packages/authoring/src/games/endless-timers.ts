@@ -3,8 +3,7 @@ import { askWithAnswer, type Scene } from "./ask-with-answer.ts";
 
 /** A timer counts only if both the starter and the solution have it, because otherwise it belongs to the answer. */
 export async function notesOnEndlessTimers(scene: Scene): Promise<string[]> {
-  const { context, exercise } = scene;
-  if (context.quick && !context.again) return [];
+  const { exercise } = scene;
   const withSolution = await restlessServices(scene, exercise.solution);
   if (withSolution.length === 0) return [];
   const withStarter = await restlessServices(scene, exercise.start);

@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 import { courseWith } from "../../test/course-with.ts";
@@ -26,7 +28,10 @@ const run = simulateServices({ app, door }, { requests: [{ client: "Ann", operat
 
 run.drawn({
   ${options},
-  checks: { "nobody enters late": ({ door }) => door.entries.every((ms: number) => ms < 1_500) || "Ann is late." },
+  checks: {
+    "nobody enters late": ({ door }) => door.entries.every((ms: number) => ms < 1_500) || "Ann is late.",
+    "Ann enters": ({ door }) => door.entries.length > 0 || "Ann stays outside.",
+  },
 });
 \`\`\`
 `;
@@ -40,7 +45,6 @@ const careless = answer(0, 99_000);
 const goal = (rest: string) => `goal: { text: "Make Ann late.", moves: 1${rest} }`;
 const short = goal(", faults: { delay: true }");
 const wrong = { "a/exercises/visit/wrong-careless.ts": `/** When does it expire? */\n${careless}` };
-const line = "`faults: { delay: true, longestDelayMs: 10_000 }`";
 
 function doorCourse(options: string, files = {}) {
   const parts = [{ title: "Part", summary: "All.", lessons: [{ slug: "a", path: "a/lesson.mdx" }] }];
@@ -51,52 +55,33 @@ function doorCourse(options: string, files = {}) {
     "a/exercises/visit/solution.ts": answer(0, 1_500),
     ...files,
   });
-  return async (...command: string[]) => {
+  async function run(...command: string[]) {
     const { status, printed } = await courseIn(folder, command);
     return `${status} ${printed.join("\n")}`;
-  };
+  }
+  return { run, recording: join(folder, "a/recorded/exercises/visit.json") };
 }
 
-test("only a whole check advises longestDelayMs, and it still passes", async () => {
-  const run = doorCourse(short);
-  expect(await run("record")).not.toContain("longestDelayMs");
-  expect(await run("check", "--quick")).not.toContain("longestDelayMs");
-  const printed = await run("check");
-  expect(printed).toMatch(/^0 [^]*mdx:24:3 +warning: the opponent tries only short delays/);
-  expect(printed).toContain(line);
+test("long delays refute a wrong answer unasked, and spare the check that the solution breaks under them", async () => {
+  const right = { "a/exercises/visit/right-earlier.ts": answer(0, 1_400) };
+  const { run, recording } = doorCourse(short, { ...wrong, ...right });
+  expect(await run("record")).toMatch(/^0 /);
+  expect(JSON.parse(readFileSync(recording, "utf8"))).toMatchObject({
+    version: 3,
+    baseline: { violates: [], breaksUnderLongDelays: ["check 2"] },
+  });
+  expect(await run("check")).toMatch(/^0 [^]*a long delay makes the solution of `visit` fail “Ann enters”/);
 });
 
-test("a wrong answer that a long delay would refute gets that advice alone", async () => {
-  const printed = await doorCourse(short, wrong)("record");
-  expect(printed).toMatch(/^1 .*1 problem\s+\S+ +\S+wrong-careless.ts passes, because/);
-  expect(printed).toContain(line);
-  expect(printed).not.toContain("stricter");
+test("longestDelayMs only sets their limit", async () => {
+  const { run } = doorCourse(goal(", faults: { delay: true, longestDelayMs: 1_000 }"), wrong);
+  expect(await run("record")).toMatch(/^1 [^]*wrong-careless.ts.*passes[^]*`faults` or `moves`/);
 });
 
-const attacks = 'repair: { text: "", moves: { Slow: { delay: "Call", forMs: 500 } }, attacks: [["Slow"]] }';
-
-const withLongTimer = `async function visit() {
-  setTimeout(() => {}, 30_000);
-  await fetch("http://door/entries", { method: "POST", body: "1500" });
-}
-`;
-
-test.each([
-  ["the goal has it", goal(", faults: { delay: true, longestDelayMs: 10_000 }"), wrong],
-  ["the solution would fail", short, { "a/exercises/visit/solution.ts": careless }],
-  ["the delays of the menus are longer", short, { "a/exercises/visit/solution.ts": withLongTimer }],
-  ["an attack lists a delay", goal(`, faults: { delay: true }, ${attacks}`), {}],
-])("there is no advice if %s", { tags: "deep" }, async (_, options, files) => {
-  const run = doorCourse(options, files);
+test("a recording of version 2, which has no baseline, still passes the check", async () => {
+  const { run, recording } = doorCourse(short, wrong);
   await run("record");
-  expect(await run("check")).toMatch(/^0 (?![^]*longestDelayMs)/);
-});
-
-test.each([
-  [goal(""), "cut: true, lose: true, delay: true, longestDelayMs"],
-  [`cases: { Slow: run.drawn({ ${short} }) }`, `the case “Slow”, write ${line}`],
-])("the advice fits %s", { tags: "deep" }, async (options, words) => {
-  const run = doorCourse(options);
-  await run("record");
-  expect(await run("check")).toContain(words);
+  const { baseline: _baseline, ...older } = JSON.parse(readFileSync(recording, "utf8"));
+  writeFileSync(recording, JSON.stringify({ ...older, version: 2, release: "1.4.0" }));
+  expect(await run("check", "--quick")).toMatch(/^0 /);
 });

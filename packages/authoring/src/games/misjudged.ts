@@ -4,7 +4,6 @@ import type { Attack, LocatedCounterexample, Review } from "@lightcone/opponent"
 import type { Problem } from "../course/problem.ts";
 import { askWithAnswer, inScene, type Scene } from "./ask-with-answer.ts";
 import { winQuestion } from "./game.ts";
-import { tooShortDelays } from "./long-delays.ts";
 
 /** The same problems, some of them with a better message. */
 export async function explainMisjudged(scenes: readonly Scene[], problems: readonly Problem[]) {
@@ -18,7 +17,6 @@ export async function explainMisjudged(scenes: readonly Scene[], problems: reado
 }
 
 async function causeOf(scene: Scene, problem: Problem): Promise<Partial<Problem> | null> {
-  if (problem.isUnrefuted) return tooShortDelays(scene, problem);
   if (problem.file !== scene.exercise.solution.file || problem.failedChecks === undefined) return null;
   const attack = await attackSolution(scene);
   if (attack === null || attack.kind === "survived") return null;

@@ -28,6 +28,8 @@ async function read(course: CourseReader, lesson: LessonIR, id: string) {
         solution: value.solution,
         wrong: value.wrong,
         test: value.test,
+        ...(value.baseline && { baseline: value.baseline }),
+        ...(value.rules && { rules: value.rules }),
       }
     : null;
   return { recorded, release: reading.release, problems: reading.ok ? [] : reading.problems };
@@ -35,11 +37,12 @@ async function read(course: CourseReader, lesson: LessonIR, id: string) {
 
 export function recordingOf(
   lesson: LessonIR,
-  { id, solution, wrong }: JudgedExercise,
+  { id, solution, wrong, baseline, rules }: JudgedExercise,
   before: Recorded | null,
 ): Recorded {
   const { test } = lesson.exercises.find((exercise) => exercise.id === id)!;
-  return { id, solution, wrong, test: wordingsOf(test.text, before?.test) };
+  const recording = { id, solution, wrong, test: wordingsOf(test.text, before?.test) };
+  return { ...recording, ...(baseline && { baseline }), ...(rules && { rules }) };
 }
 
 /** The recorded verdicts on the exercises of a lesson. */
@@ -84,12 +87,15 @@ export async function judgedDrift(
     const { position } = exercise;
     const { recorded, release, problems: unread } = await read(course, lesson, one.id);
     problems.push(...unread);
+    // An earlier release has recorded no baseline, and a build then computes it.
+    const comparable = recorded === null || recorded.baseline ? one : { ...one, baseline: undefined };
     const [before, now] =
       recorded && one.failing
         ? [failingIn(recorded), one.failing]
-        : [recorded, recordingOf(lesson, one, recorded)];
+        : [recorded, recordingOf(lesson, comparable, recorded)];
     if (unread.length > 0 || isDeepStrictEqual(before, now)) continue;
-    if (recorded?.test && isDeepStrictEqual({ ...before, test: null }, { ...now, test: null })) {
+    const wording = { test: null, rules: null };
+    if (recorded?.test && isDeepStrictEqual({ ...before, ...wording }, { ...now, ...wording })) {
       const message = testChange(exercise, recorded.test);
       const hint = `Record it: ${record}. Solved exercises stay solved if their answers still pass.`;
       if (release === thisRelease) problems.push({ file: lesson.file, ...position, message, hint });

@@ -1,7 +1,12 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, posix } from "node:path";
 import { combinationsOf, type LessonIR, type LessonProblem } from "@lightcone/mdx";
-import { readRecording, recordingsFolder, recordingVersion, type CourseReader } from "@lightcone/mdx/load";
+import {
+  chooseRecordingVersion,
+  readRecording,
+  recordingsFolder,
+  type CourseReader,
+} from "@lightcone/mdx/load";
 import type { CellResult } from "@lightcone/cells/runtime";
 import { differenceFrom } from "../compare/compare-results.ts";
 import { thisRelease } from "../compare/release.ts";
@@ -16,7 +21,7 @@ export const recordingFile = (lesson: LessonIR, id: string): string =>
 
 /** A result as it is recorded: JSON with one output or event on each line, so that a difference shows what has changed. */
 export const formatRecording = (result: object): string =>
-  `${formatJson({ version: recordingVersion, release: thisRelease, ...result }, 2)}\n`;
+  `${formatJson({ version: chooseRecordingVersion(result), release: thisRelease, ...result }, 2)}\n`;
 
 /** The recording of a cell, or that of an exercise for the id `exercises/ID`; null if there is none. */
 export async function readOutput(

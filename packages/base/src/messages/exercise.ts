@@ -13,6 +13,9 @@ export const exerciseMessages = {
     lapsed:
       "The checks have changed, and the code with which you solved this exercise no longer passes. Check it to see why.",
     restore: "Restore the code that passed",
+    rules: "The exact rules",
+    beforeLimits: "An opponent tests your code in many scenarios, within these limits:",
+    beforeChecks: "In every scenario, these checks must hold:",
     check: "Check",
     notChecked: "Press Check to see here which checks your code passes.",
     why: "Why the solution works",

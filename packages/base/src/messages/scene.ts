@@ -79,6 +79,8 @@ export const sceneMessages = {
     itemCount: { other: "{count} items" },
     seconds: { one: "{count} second", other: "{count} seconds" },
     minutes: { other: "{count} minutes" },
+    hours: { other: "{count} hours" },
+    milliseconds: "{count} ms",
     dataOfSize: "{size} of data",
     bytes: { other: "{count} bytes" },
     kilobytes: "{count} kB",
@@ -122,6 +124,63 @@ export const sceneMessages = {
     couldNotMove: "The opponent could not make the move “{move}” against this code.",
     nothingToMove: "No move was possible, so nothing has tested this check.",
     nodesOnlyStart: "The nodes only start, and then nothing happens, so nothing has tested this check.",
+
+    holdsInScenarios: {
+      one: "It withstands {count} generated scenario with {customers}.",
+      other: "It withstands {count} generated scenarios with up to {customers}.",
+    },
+    customerCount: { one: "{count} customer", other: "{count} customers" },
+    scenariosCut:
+      "Most generated scenarios were cut short, because the code keeps sending messages or setting timers. Let it wait longer between two attempts.",
+
+    // The limits of generated scenarios. Recordings contain these keys.
+    limitCustomers: {
+      one: "One customer comes, at any time of day.",
+      other: "Up to {count} customers come, alone or in crowds, and at any time of day.",
+    },
+    limitGap: "Up to {time} can pass between two of them.",
+    eachMessageTakes: "A message takes {time}.",
+    limitLatency: "A message takes from {least} to {most}.",
+    betweenPeers: "between {peers}",
+    betweenServices: "between the services",
+    limitLoss: "Messages {link} can get lost.",
+    limitDelay: "Messages {link} can be up to {time} late.",
+    limitPause: "A pause can stop {peers} for up to {time}.",
+    limitCrash:
+      "A crash can stop {peers} for up to {time}. It erases all variables, and may lose calls that are on their way.",
+    limitPerCall: {
+      one: "That happens at most once to a call, including its retries and their answers.",
+      other: "That happens at most {count} times to a call, including its retries and their answers.",
+    },
+    limitTimes: {
+      one: "That happens at most once in all.",
+      other: "That happens at most {count} times in all.",
+    },
+    limitFaults: {
+      one: "There is at most one fault in all.",
+      other: "There are at most {count} faults in all.",
+    },
+    limitTotal: "All faults together last at most {time}.",
+    limitPatience: "A customer gives up after {time}.",
+    limitLongerPatience: "A customer gives up after {time}, but waits for longer if a fault holds things up.",
+
+    // The story of a generated scenario
+    beginsWith: "{actor} begins with {changes}.",
+    customerSends: "At {time}, {client} sends “{request}” to {peer}.",
+    crowdSends: "At {time}, {count} customers send requests such as “{request}”.",
+    crowdSendsWithin: "From {time} on, {count} customers send requests such as “{request}” within {span}.",
+    withFacts: "The opponent has chosen {changes}.",
+    passesMidnight: "Midnight is a moment away.",
+    callTo: "the call “{request}” to {peer}",
+    answerOf: "the answer of {peer} to “{request}”",
+    messageLost: "At {time}, {message} gets lost.",
+    messageLate: "At {time}, {message} is delayed by {span}.",
+    crashesFor: "At {time}, {peer} crashes, and is down for {span}.",
+    pausesFor: "At {time}, {peer} pauses for {span}.",
+    messagesLost: "{count} messages from {actor} to {peer} get lost.",
+    messagesLate: "{count} messages from {actor} to {peer} are up to {span} late.",
+    crashesOften: "{actor} crashes {count} times, and is down for up to {span}.",
+    pausesOften: "{actor} pauses {count} times, for up to {span}.",
 
     // The network
     linkCut: "The link between {nodes} was cut.",

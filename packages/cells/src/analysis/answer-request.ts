@@ -1,4 +1,5 @@
 /** The request that judges the answer to an exercise. The page of an assignment, `check` and `grade` all run this. */
+import type { Baseline, OpponentSettings } from "@lightcone/base";
 import { getVisibleSources, orderForJudging, insertTest, type Piece } from "./exercises/environment.ts";
 import { createNotebook, type Notebook } from "./notebook.ts";
 import type { CellText } from "./private-names.ts";
@@ -11,6 +12,7 @@ export type ExerciseTest = {
   readonly budget: number;
   readonly imports?: readonly string[] | undefined;
   readonly forbids?: readonly string[] | undefined;
+  readonly baseline?: Baseline | undefined;
 };
 
 /** The code of a lesson as its site has it. */
@@ -30,6 +32,7 @@ export type AnswerRequest = {
   readonly chain: readonly JudgedCell[];
   readonly seed: number;
   readonly budget: number;
+  readonly opponent?: OpponentSettings | undefined;
 };
 
 const insertAnswer = (pieces: readonly Piece[], id: string, source: string): Piece[] =>
@@ -49,7 +52,7 @@ export function createAnswerRequest(
   exercise: ExerciseTest,
   answer: string,
 ): AnswerRequest {
-  const { seed, budget, id, imports, forbids } = exercise;
+  const { seed, budget, id, imports, forbids, baseline } = exercise;
   const { cells, getChain } = createAnswerNotebook(pieces, exercise, answer);
   const chain = orderForJudging(getChain, id).map((each) => {
     const { source, privateNames, scene } = cells.find((cell) => cell.id === each)!;
@@ -62,7 +65,7 @@ export function createAnswerRequest(
       ...(scene && { scene, isNodeMemory: true as const }),
     };
   });
-  return { chain, seed, budget };
+  return { chain, seed, budget, ...(baseline && { opponent: { baseline } }) };
 }
 
 export type JudgingPlan = {

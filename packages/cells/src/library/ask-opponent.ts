@@ -8,8 +8,8 @@ type Answer = (runs: readonly Run[], question: unknown, meter: Meter) => object 
 /** The opponent's function for each kind of question. The page asks for attacks and replays, and `check` for the rest too. */
 const answerers: Readonly<Record<string, string>> = {
   attack: "answerAttack",
+  cases: "answerCases",
   endlessTimers: "answerEndlessTimers",
-  longDelays: "answerLongDelays",
   replay: "answerReplay",
   review: "answerReview",
 };

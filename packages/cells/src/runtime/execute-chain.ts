@@ -1,4 +1,5 @@
 import { parseTestId } from "../analysis/index.ts";
+import { listNumbers } from "../analysis/numbers.ts";
 import { hasPositions, countHeaderLines } from "./compile.ts";
 import { readCompiledChain } from "./compiled-chain.ts";
 import { openDivider } from "./division/divider.ts";
@@ -146,6 +147,7 @@ function runOnce(
       return request.seedOffset ?? 0;
     },
     defersRuns: () => budget.spent() > EAGER_EVENTS && request.chain.some(({ isNodeMemory }) => isNodeMemory),
+    describeAnswer: () => describeAnswer(request),
   };
   const entryPoints = () => (host.warmRealm ?? host.library).modules(current, divide);
   let hasThrown = false;
@@ -165,17 +167,23 @@ function runOnce(
   return { result, hasThrown };
 }
 
+/** The answer is the one whose test or scene ends the chain. */
+function describeAnswer({ chain, opponent }: RunRequest) {
+  const last = chain.at(-1)!.id;
+  const answer = chain.find(({ id, scene }) => id === parseTestId(last) || scene === last);
+  return { ...opponent, numbers: listNumbers(answer?.source ?? "") };
+}
+
 /** Answers the question of a request. The answer has its own budget, because it is not part of the chain. */
-function createQuestionHandler(
-  { ask, budget: limit }: RunRequest,
-  { library, onProgress }: Host,
-): Asking | null {
+function createQuestionHandler(request: RunRequest, { library, onProgress }: Host): Asking | null {
+  const { ask, budget: limit } = request;
   if (!ask) return null;
   const { shown, question } = ask;
   const answer = (value: unknown, describer?: Describer): Shown | null => {
     const budget = openBudget(limit, (...progress) => onProgress?.(...progress));
+    const meter = { ...budget, describeAnswer: () => describeAnswer(request) };
     try {
-      return library.answer?.(value, question, budget, describer) ?? null;
+      return library.answer?.(value, question, meter, describer) ?? null;
     } catch (thrown) {
       const { message } =
         budget.exhaustion() === null ? describeFailure(thrown) : describeBudgetFailure(budget);
@@ -191,7 +199,7 @@ function createQuestionHandler(
 class Suspension extends Error {}
 
 function run(
-  { chain, compiled, seed, budget, failingSeeds, seedOffset }: RunRequest,
+  { chain, compiled, seed, budget, failingSeeds, seedOffset, opponent }: RunRequest,
   host: Host,
   openEntryPoints: () => ReturnType<Library["modules"]>,
   context: Pick<
@@ -218,7 +226,7 @@ function run(
       ...context,
       answer,
       seed,
-      setting: JSON.stringify([budget, failingSeeds, seedOffset]),
+      setting: JSON.stringify([budget, failingSeeds, seedOffset, opponent]),
       realm,
       entryPoints,
       scripts,

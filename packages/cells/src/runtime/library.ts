@@ -1,3 +1,4 @@
+import type { OpponentSettings } from "@lightcone/base";
 import type { Divide } from "./division/work.ts";
 import type { Caller, EventPlace, FailedEvent, HandlerError, Level, Prints, Shown } from "./result.ts";
 
@@ -16,6 +17,8 @@ export type Meter = {
   seedOffset?(): number;
   /** Whether further runs of services are simulated only when they are read. */
   defersRuns?(): boolean;
+  /** For the opponent: its settings, and the numbers in the code of the answer. */
+  describeAnswer?(): OpponentSettings & { readonly numbers: readonly number[] };
 };
 
 export type Exports = Readonly<Record<string, unknown>>;

@@ -1,4 +1,5 @@
 /** The result of running a cell. It is plain data, because it is sent through ports and recorded with the lesson. */
+import type { OpponentSettings } from "@lightcone/base";
 
 /** A cell to run. */
 export type CellSource = {
@@ -161,6 +162,8 @@ export type RunRequest = {
   readonly failingSeeds?: readonly number[] | undefined;
   /** For grading with private seeds: what the test adds to its seeds. */
   readonly seedOffset?: number | undefined;
+  /** For the test of an exercise that names a scene. @internal */
+  readonly opponent?: OpponentSettings | undefined;
   /** Whether the outputs also have the cell's values as data, because a component of the lesson draws them. */
   readonly sharesData?: boolean | undefined;
   /** Whether pictures list the errors of their services. A page asks for them if the reader has edited code; a recording never does. */

@@ -66,6 +66,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
       failingSeeds: () => meter.failingSeeds?.() ?? [],
       seedOffset: () => meter.seedOffset?.() ?? 0,
       defersRuns: () => meter.defersRuns?.() ?? false,
+      describeAnswer: () => meter.describeAnswer?.() ?? { numbers: [] },
     },
     (work) => divide(work),
   );

@@ -5,6 +5,7 @@ import type { Finding } from "./judgment.ts";
 import { runCheck } from "./run-check.ts";
 
 export { Failure, type Outcome, Passed, untested } from "./finding.ts";
+export { minimize } from "../shrink/minimize.ts";
 export { judgmentOf } from "./judgment-of.ts";
 export type { Judgment } from "./judgment.ts";
 

@@ -11,7 +11,7 @@ import {
 import {
   checkedOptions,
   type AnyProtocol,
-  asLive,
+  withSurroundings,
   checkProtocol,
   surroundingsOf,
   type Tagged,
@@ -256,7 +256,7 @@ function checksOfService(
 
 function inTests(protocol: AnyProtocol): AnyProtocol {
   const surroundings = surroundingsOf(protocol).inTests;
-  return surroundings ? { ...protocol, init: asLive(protocol.init.bind(protocol), surroundings) } : protocol;
+  return surroundings ? withSurroundings(protocol, surroundings) : protocol;
 }
 
 const notRun = { passes: false, says: null, reason: null, code: null, shows: null, skipped: true } as const;

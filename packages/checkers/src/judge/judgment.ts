@@ -1,5 +1,5 @@
 /** The result of an exercise's test as plain data. */
-import type { Phrased } from "@lightcone/base";
+import type { Phrased, Baseline, TaskRules } from "@lightcone/base";
 import type { Verdict } from "@lightcone/histories";
 import type { Coverage, Execution, HistoryEvent } from "@lightcone/simulation";
 import type { Prints, Thrown } from "@lightcone/simulation/parts";
@@ -114,4 +114,8 @@ export type Judgment = {
    * every machine.
    */
   readonly fingerprint: string;
+  /** Only for the solution of an exercise that names a scene. @internal */
+  readonly baseline?: Baseline;
+  /** The same, if the scene has scenarios. @internal */
+  readonly rules?: TaskRules;
 };

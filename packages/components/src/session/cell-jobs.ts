@@ -24,9 +24,13 @@ export function cellJobs(
   cells: readonly LessonCell[],
   store: Store,
   parts: RunnerParts,
-  lesson: Pick<Lesson, "ancestors" | "fitsTogether"> = {},
+  lesson: Pick<Lesson, "ancestors" | "fitsTogether" | "exercises"> = {},
 ): Jobs<Notebook | WrittenOrder> {
   const cellOf = (id: string) => cells.find((cell) => cell.id === id);
+  function describeOpponent(cell: string) {
+    const baseline = lesson.exercises?.find(({ id }) => id === parseTestId(cell))?.baseline;
+    return baseline && { opponent: { baseline } };
+  }
   return {
     tools: async (sources) => writtenOrderOf(lesson, sources) ?? parts.notebook(),
     run(id) {
@@ -59,6 +63,7 @@ export function cellJobs(
             chain: withNodeMemory(store.get(), chain),
             seed,
             budget,
+            ...describeOpponent(id),
             ...(sharesData && { sharesData }),
             ...(edits.length > 0 && { listsHandlerErrors: true }),
           });
@@ -87,7 +92,8 @@ export function cellJobs(
               ? createInputCell(input, values[input.name])
               : source;
           });
-          return execute({ chain: withNodeMemory(state, withValues), seed: cell.seed, budget: cell.budget });
+          const { seed, budget } = cell;
+          return execute({ chain: withNodeMemory(state, withValues), seed, budget, ...describeOpponent(id) });
         },
       };
     },

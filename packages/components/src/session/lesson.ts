@@ -52,15 +52,29 @@ export type Urls = {
   readonly choices?: string | undefined;
 };
 
+/** `lang` is present if Lightcone has written the text. */
+type RuleText = { readonly text: string; readonly lang?: string };
+
 /** An exercise. Fields that end in `Html` come from the repository's own Markdown and code, so they are trusted. */
 export type ExerciseData = Pick<
   LessonExercise,
-  "id" | "title" | "titleHtml" | "seed" | "budget" | "imports" | "forbids" | "usedBy" | "position"
+  | "id"
+  | "title"
+  | "titleHtml"
+  | "seed"
+  | "budget"
+  | "imports"
+  | "forbids"
+  | "usedBy"
+  | "position"
+  | "baseline"
 > & {
   readonly start: string;
   readonly test: string;
   /** The id of the cell that runs the current answer, and whose checks judge it. */
   readonly scene?: string;
+  /** If that scene has scenarios: the sentences of its limits and its checks. */
+  readonly rules?: { readonly limits: readonly RuleText[]; readonly checks: readonly string[] };
   /** The hashes of the test in other wordings. An answer that passed one of them has passed this test. */
   readonly testWordings?: readonly string[];
   /** The reference solution. For a graded exercise, it is the initial code. */

@@ -41,7 +41,7 @@ export const WAITING = "waits for";
 
 export const fieldName = (field: string, t: Wording): string => (field === WAITING ? t("waitsField") : field);
 
-const MOST_SENTENCES = 12;
+const MOST_SENTENCES = 24;
 
 /** Translates our sentences within a text, and leaves the author's alone. */
 export function withOwnSentences(text: string, sentences: unknown, t: Wording): string {

@@ -1,10 +1,14 @@
+import { isPhrase } from "@lightcone/base";
 import { z } from "zod";
 import type { LessonIR } from "../model/ir.ts";
 import { syntaxProblem } from "../diagnostics/json.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 
 /** The format of the files in `recorded/`. Files of the first two releases have no version, and version 2 adds `release`. */
-export const recordingVersion: number = 2;
+const recordingVersion = 3;
+
+/** Version 3 adds `baseline` and `rules` to an exercise that names a scene. All other files keep version 2. */
+export const chooseRecordingVersion = (value: object): number => ("baseline" in value ? 3 : 2);
 
 const versioned = z.looseObject({ version: z.int().positive().optional(), release: z.string().optional() });
 const output = z.discriminatedUnion("kind", [
@@ -12,6 +16,8 @@ const output = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("omitted"), lines: z.number() }),
   z.object({ kind: z.literal("shown"), shown: z.object({ type: z.string() }) }),
 ]);
+const texts = z.array(z.string());
+const sentence = z.union([z.string(), z.custom((value) => isPhrase(value))]);
 const content = z.union([
   z.object({
     cell: z.string(),
@@ -23,6 +29,10 @@ const content = z.union([
     solution: z.string(),
     wrong: z.record(z.string(), z.string()),
     test: z.object({ code: z.string(), wordings: z.array(z.string()) }).optional(),
+    baseline: z
+      .object({ violates: texts, breaksUnderLongDelays: texts, usualDelayMs: z.number() })
+      .optional(),
+    rules: z.object({ limits: z.array(z.array(sentence)), checks: texts }).optional(),
   }),
 ]);
 

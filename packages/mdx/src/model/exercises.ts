@@ -1,3 +1,4 @@
+import type { Baseline } from "@lightcone/base";
 import type { Position } from "./ir.ts";
 
 /** A file of an exercise. Its path begins at the root of the workspace. */
@@ -34,6 +35,8 @@ export type LessonExercise = {
   readonly forbids?: readonly string[] | undefined;
   /** The id of the cell that runs the reader's current answer, and whose checks judge it. */
   readonly scene?: string | undefined;
+  /** With a `scene`: how its solution fares. A lesson's text lacks it, so it comes from a recording or from judging the solution. */
+  readonly baseline?: Baseline | undefined;
   readonly start: ExerciseSource;
   /** With a `scene`, the test is made from that cell, and its file is the lesson. */
   readonly test: ExerciseSource;

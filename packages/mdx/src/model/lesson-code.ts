@@ -61,6 +61,7 @@ export const exerciseTest = ({
   budget,
   imports,
   forbids,
+  baseline,
 }: LessonExercise): ExerciseTest => ({
   id,
   title,
@@ -69,4 +70,5 @@ export const exerciseTest = ({
   budget,
   ...(imports && { imports }),
   ...(forbids && { forbids }),
+  ...(baseline && { baseline }),
 });

@@ -122,6 +122,24 @@ export const examples: Notes = {
   "The search was complete for up to 2 moves. There are too many plays to try them all, so the opponent chose 400 of them at random.":
     ["scene.completeUpTo", "scene.chosenBySeeds"],
   "The opponent's moves: Crash A; Restart A.": ["scene.opponentMoves"],
+  "It withstands 900 generated scenarios with up to 200 customers.": [
+    "scene.holdsInScenarios",
+    "scene.customerCount",
+  ],
+  "Up to 2 hours can pass between two of them.": ["scene.limitGap", "scene.hours"],
+  "Messages between the shop and the bank can get lost.": ["scene.limitLoss", "scene.betweenPeers"],
+  "Messages between the services can be up to 500 ms late.": [
+    "scene.limitDelay",
+    "scene.betweenServices",
+    "scene.milliseconds",
+  ],
+  "The stock begins with lamps: 3.": ["scene.beginsWith"],
+  "At 0 ms, Ann sends “POST /orders” to the shop.": ["scene.customerSends"],
+  "At 40 ms, the call “POST /charges” to the bank gets lost.": ["scene.messageLost", "scene.callTo"],
+  "At 80 ms, the answer of the bank to “POST /charges” is delayed by 1 second.": [
+    "scene.messageLate",
+    "scene.answerOf",
+  ],
 
   // Moves
   "Move 1: Crash A.": ["scene.moveMade", "scene.crashNode"],

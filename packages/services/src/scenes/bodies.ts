@@ -4,8 +4,12 @@ import { Stream } from "../web/body.ts";
 import { Response } from "../web/messages.ts";
 import { byteLengthOf } from "../web/utf8.ts";
 
+const JSON_START = /^\s*(?:[[{"\d-]|true|false|null)/;
+
 export function parsedBody(text: string): unknown {
   if (text === "") return undefined;
+  // The error of the parser costs as much as a whole call.
+  if (!JSON_START.test(text)) return text;
   try {
     return JSON.parse(text);
   } catch {

@@ -11,6 +11,7 @@ import { labelOf } from "./labels.ts";
 const MOST_NARRATED = 3;
 
 export function markRepeats(process: Process): void {
+  if (process.run.isUnseen) return;
   const counts = new Map<string, number>();
   let before = process.reports.facts;
   process.afterEachStep.push(() => {

@@ -8,9 +8,9 @@ import type { Process } from "../process.ts";
 import { running } from "../running.ts";
 import { behind } from "../stand-ins.ts";
 import type { Handler, Service } from "../types.ts";
-import { type Request, Response } from "../web/messages.ts";
+import { type Request, Response, textIn, urlIn, withoutByteOrderMark } from "../web/messages.ts";
 import { SimulatedPromise } from "../web/promise.ts";
-import { URL } from "../web/url.ts";
+import { URLSearchParams } from "../web/search-params.ts";
 import { percentDecoded } from "../web/utf8.ts";
 import { parsedBody, responseOf, withoutBody } from "./bodies.ts";
 import { doubtAbout } from "./patterns.ts";
@@ -76,7 +76,7 @@ export function serviceOf(node: string, { state = {}, start, ...table }: Routes)
   checkState(node, state);
   if (start !== undefined && typeof start !== "function")
     throw new Mistake(`The start of "${node}" must be a function, such as start({ state, say }) { … }.`);
-  const firstState = JSON.stringify(state);
+  const firstState: object = JSON.parse(JSON.stringify(state));
   return () => {
     const process = running("A table of routes");
     const tools = keepState(process, firstState);
@@ -136,7 +136,7 @@ const fits = ({ parts }: Entry, given: readonly string[]): boolean =>
   parts.every((part, place) => (isParameter(part) ? given[place] !== "" : part === given[place]));
 
 function answer(process: Process, entries: readonly Entry[], request: Request, tools: Tools) {
-  const { pathname, searchParams } = new URL(request.url);
+  const { pathname, search } = urlIn(request);
   const parts = partsOf(pathname);
   const fitting = entries.filter((entry) => fits(entry, parts));
   if (fitting.length === 0) return unknownPath(percentDecoded(pathname), entries);
@@ -147,16 +147,17 @@ function answer(process: Process, entries: readonly Entry[], request: Request, t
     entry.parts.flatMap((part, place) => (isParameter(part) ? [[part.slice(1), parts[place]]] : [])),
   );
   const given = {
-    ...tools,
+    state: tools.state,
+    requests: tools.requests,
+    say: tools.say,
     request: request as Parameters<Handler>[0],
     params,
-    query: Object.fromEntries(searchParams),
+    query: search === "" ? {} : Object.fromEntries(new URLSearchParams(search)),
+    body: parsedBody(withoutByteOrderMark(textIn(request) ?? "")),
   };
   const { route } = entry;
-  return request
-    .clone()
-    .text()
-    .then((text) => route({ ...given, body: parsedBody(text) }))
+  return SimulatedPromise.resolve()
+    .then(() => route(given))
     .then((result) => {
       const response = responseOf(process, entry.name, behind(result));
       return entry.method === request.method ? response : withoutBody(response);

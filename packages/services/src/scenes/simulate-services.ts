@@ -35,6 +35,8 @@ type ClientRequest = {
   readonly operation: unknown;
   /** When the client sends it. Default 0. */
   readonly atMs?: number;
+  /** Data about this request for the scene's routes and checks. It is not sent. */
+  readonly facts?: ScriptLine["facts"];
 };
 
 type Options = {
@@ -110,7 +112,7 @@ export function simulateServices(
   const protocol = protocolOf(
     started,
     { ...look, startDate: "2025-01-15" },
-    { clients: sceneClients, onStart: markRepeats },
+    { clients: sceneClients, onStart: markRepeats, patienceMs },
   );
   const bandwidth = bytesPerMs === undefined ? {} : { bandwidth: { bytesPerMs, queueBytes: 1e9 } };
   const model = systemModel({
@@ -153,12 +155,12 @@ function servicesIn(given: unknown): Record<string, Service> {
 
 function lineOf(request: ClientRequest, place: number, firstNode: string): ScriptLine {
   const where = `Request ${place + 1} of simulateServices`;
-  checkedOptions(where, request, ["client", "at", "operation", "atMs"]);
-  const { client, at = firstNode, operation, atMs = 0 } = request;
+  checkedOptions(where, request, ["client", "at", "operation", "atMs", "facts"]);
+  const { client, at = firstNode, operation, atMs = 0, facts = {} } = request;
   if (typeof client !== "string" || operation === undefined)
     throw new Mistake(
       `${where} needs a client and an operation, as in { client: "Ann", operation: "GET /lamps" }.`,
     );
   requireNumber(atMs, `${where}: atMs`, 0);
-  return { client, at, operation, atMs };
+  return { client, at, operation, atMs, facts };
 }

@@ -4,18 +4,32 @@ import { report } from "../facts.ts";
 import type { Process } from "../process.ts";
 import { runningIfAny } from "../running.ts";
 
+type ClientRequest = {
+  readonly operation: Untyped;
+  readonly atMs: number;
+  readonly facts?: Untyped;
+};
+
 export type Tools = {
   /** The node's state. Change its fields in place. */
   readonly state: Record<string, Untyped>;
+  /** The requests of all clients in this run, with their `facts`. */
+  readonly requests: readonly ClientRequest[];
   /** Replaces the caption of the current step. */
   say(this: void, caption: string): void;
 };
 
 /** Reports the state after each event. It lasts, because a bank that forgot its charges would hide harm from the checks. */
-export function keepState(process: Process, firstState: string): Tools {
-  const { facts, lasting } = process.reports;
-  const json = lasting.size > 0 ? JSON.stringify(facts) : firstState;
-  const state = JSON.parse(json) as Record<string, unknown>;
+export function keepState(process: Process, firstState: object): Tools {
+  const { name: node, run, reports } = process;
+  const { requests } = run;
+  const first = { ...firstState, ...run.surroundings.states?.[node] };
+  const latest = reports.lasting.size > 0 ? reports.facts : (run.unreported.get(node) ?? first);
+  const state = JSON.parse(JSON.stringify(latest)) as Record<string, unknown>;
+  if (run.isUnseen) {
+    run.unreported.set(node, state);
+    return { state, requests, say() {} };
+  }
   const reported = new Map<string, string | undefined>();
   const captions: string[] = [];
 
@@ -37,7 +51,7 @@ export function keepState(process: Process, firstState: string): Tools {
     captions.push(caption);
   }
 
-  return { state, say };
+  return { state, requests, say };
 }
 
 /** Null if the value has no JSON form. `report` then says why. */

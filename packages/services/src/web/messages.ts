@@ -121,7 +121,7 @@ class Message {
   }
 }
 
-const withoutByteOrderMark = (text: string) => text.replace(/^\ufeff/, "");
+export const withoutByteOrderMark = (text: string) => text.replace(/^\ufeff/, "");
 
 function refuseChange(): never {
   throw new TypeError(

@@ -3,6 +3,7 @@ import { effects } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
+import type { Untyped } from "../values/untyped.ts";
 import type { Reply, Request } from "./client.ts";
 import { follow, isRedirect, type Route } from "./redirect.ts";
 import { cleverClients, type Workload } from "./workload.ts";
@@ -15,6 +16,10 @@ export type ScriptLine = {
   /** The node that receives it. */
   readonly at: NodeId;
   readonly operation: unknown;
+  /** Data about this request for the checks of a scene. The node does not get it. */
+  readonly facts?: Readonly<Record<string, Untyped>>;
+  /** The name that checks see, if one client sends the requests of a crowd. @internal */
+  readonly customer?: string;
 };
 
 /** How the clients of `scripted` wait and retry. */
@@ -83,6 +88,12 @@ const withoutRoute = (waiting: Waiting, id: string) =>
   waiting.filter((other) => typeof other === "string" || other.id !== id);
 const without = (waiting: Waiting, id: string) => withoutRoute(waiting, id).filter((other) => other !== id);
 
+/** The line of `simulate({ requests })` that has sent the request with this id. */
+export function findGuestLine(lines: readonly ScriptLine[], client: NodeId, id: string) {
+  const line = lines[Number(id.slice(client.length + 1)) - 1];
+  return line?.client === client ? line : undefined;
+}
+
 function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
   // With `inTurn`, each client numbers its own requests, as in `closedLoop`. Otherwise the script's lines are numbered.
   const turns = new Map<NodeId, number>();
@@ -145,6 +156,15 @@ function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
   }) as unknown as AnyProtocol;
 }
 
+const lineRules = {
+  client: "any",
+  atMs: "any",
+  at: "any",
+  operation: "any",
+  facts: "object",
+  customer: "text",
+} as const;
+
 function checkScript({ lines, patienceMs, retries }: Script): void {
   requireNumber(patienceMs, "scripted({ patienceMs })", 0.001);
   requireNumber(retries, "scripted({ retries })", 0);
@@ -154,7 +174,7 @@ function checkScript({ lines, patienceMs, retries }: Script): void {
     );
   lines.forEach((line, place) => {
     const where = `Line ${place + 1} of the script`;
-    checkedOptions(where, line, { client: "any", atMs: "any", at: "any", operation: "any" });
+    checkedOptions(where, line, lineRules);
     if (typeof line.client !== "string" || typeof line.at !== "string")
       throw new Mistake(
         `${where} needs the names of a client and of the node that it asks, such as client: "Ann", at: "A".`,

@@ -102,6 +102,7 @@ function setTimer(
   timer.inForce = timer.set++;
   if (!("afterMs" in delay)) world.noteDraw(entity);
   const onNodeClock = sampleDelay(delay, draw(timer.delays, timer.inForce));
+  if (!entity.isClient) world.options.interceptor?.onTimer(onNodeClock / 1_000);
   const dueAt = at + entity.clock.trueDuration(onNodeClock);
   timer.record =
     world.trace?.timers.add(key === "" ? name : `${name} ${key}`, timer.inForce, event, dueAt) ?? none;

@@ -26,7 +26,7 @@ export type Route = {
 };
 
 /** One link: its random draws, the number of messages sent, the latest arrival, and when its queue is empty again. */
-type Link = {
+export type Link = {
   /** Its place among all links, as in `Cuts`. */
   readonly number: number;
   readonly from: NodeId;
@@ -34,7 +34,7 @@ type Link = {
   readonly delay: Stream;
   readonly loss: Stream;
   readonly duplication: Stream;
-  readonly faults: ReadonlyMap<number, MessageFault> | undefined;
+  faults: Map<number, MessageFault> | undefined;
   stragglers: Stream | null;
   sent: number;
   lastArrival: number;
@@ -53,7 +53,7 @@ export class Network {
   /** Faults on single messages, by link and then by the message's number, from 1. */
   private readonly faults = new Map<string, Map<number, MessageFault>>();
   /** False if links only delay messages. */
-  private readonly hasLinkRules: boolean;
+  private hasLinkRules: boolean;
   private readonly calmAt: number;
   private readonly struck: StruckFaults;
 
@@ -92,6 +92,13 @@ export class Network {
 
   link(from: number, to: number): Link {
     return this.links[from * this.names.length + to] ?? this.addLink(from, to);
+  }
+
+  /** Adds a fault on a message that has not been sent yet. */
+  addFault(link: Link, fault: MessageFault): void {
+    link.faults ??= new Map();
+    link.faults.set(fault.nth, fault);
+    this.hasLinkRules = true;
   }
 
   /** Applies the link's rules and the partitions. Throws a `Mistake` if a fault exceeds a bound of the model. */

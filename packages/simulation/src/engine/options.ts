@@ -10,6 +10,7 @@ import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import { isLoadedSeed } from "./live/loaded-dice.ts";
+import type { Interceptor } from "./unseen-run.ts";
 import { readVersions, type Versions } from "./versions.ts";
 import { nameNodes } from "../protocol/node-names.ts";
 
@@ -75,6 +76,8 @@ export type ReadOptions = {
   readonly maxEvents: number;
   readonly trace: boolean;
   readonly onException?: "stop";
+  /** Only an `UnseenRun` has one. @internal */
+  readonly interceptor?: Interceptor;
 };
 
 const rules = {

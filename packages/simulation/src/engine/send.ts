@@ -1,9 +1,12 @@
 import { draw, stream } from "../chance/random.ts";
+import { isMessageFault, isWorldFault } from "../faults/fault.ts";
+import { microseconds } from "../protocol/delay.ts";
+import type { Tagged } from "../protocol/protocol.ts";
 import { none } from "../trace/trace.ts";
 import { Mistake } from "../values/mistake.ts";
 import type { Entity } from "./entity.ts";
 import { kinds } from "./event-queue.ts";
-import { lost, type Route } from "./network.ts";
+import { type Link, lost, type Route } from "./network.ts";
 import type { World } from "./world.ts";
 
 /** Replaces a corrupted message whose checksum does not match. */
@@ -23,6 +26,7 @@ export function send(
   const { place } = entity;
   const link = network.link(place, to);
   const index = link.sent++;
+  if (world.options.interceptor) intercept(world, link, message as Tagged, at);
   const drawn = network.arrival.drawn(at, link.delay, index);
   world.metrics.sent++;
   const route: Route = { index, arrivesAt: drawn, copyArrivesAt: lost, message, isCorrupted: false };
@@ -35,6 +39,14 @@ export function send(
   if (copyArrivesAt === lost) return;
   const copy = trace?.envelopes.add(to, 1, event, copyArrivesAt, message) ?? none;
   queue.push(copyArrivesAt, to, place, 2 * index + 1, kinds.message, copy, message);
+}
+
+function intercept(world: World, link: Link, message: Tagged, at: number): void {
+  const sent = { from: link.from, to: link.to, nth: link.sent, atMs: at / 1_000, message };
+  for (const fault of world.options.interceptor!.onSend(sent)) {
+    if (isMessageFault(fault)) world.network.addFault(link, fault);
+    else if (isWorldFault(fault) && "atMs" in fault.on) world.schedule(fault, microseconds(fault.on.atMs));
+  }
 }
 
 const arriving = (world: World, { isCorrupted, message }: Route): unknown =>

@@ -1,3 +1,4 @@
+import type { OpponentSettings } from "@lightcone/base";
 import { type AnyProtocol, type Protocol, type Tagged } from "../protocol/protocol.ts";
 import { checkProtocol } from "../protocol/define-protocol.ts";
 import { type Outcome, Run } from "../runs/run.ts";
@@ -18,6 +19,8 @@ export type Meter = {
   seedOffset?(): number;
   /** Whether further runs of services are simulated only when they are read. @internal */
   defersRuns?(): boolean;
+  /** For the opponent: its settings, and the numbers in the code of the answer. @internal */
+  describeAnswer?(): OpponentSettings & { readonly numbers: readonly number[] };
 };
 
 /** The number of events between two calls of the meter. */

@@ -29,9 +29,11 @@ import { World } from "./world.ts";
 /** One run, event by event. */
 export class Simulation {
   private readonly protocol: AnyProtocol;
-  private world: World;
+  world: World;
   private readonly end: number;
-  private exception: RunException | null = null;
+  exception: RunException | null = null;
+  /** The number of timers that have fired without sending anything. */
+  idleTimers = 0;
   /** The argument of the latest call of `run`. */
   private wantedEvents = 0;
 
@@ -46,8 +48,8 @@ export class Simulation {
   }
 
   /** Processes events until the run has this many. Returns false if none are left or the run's limits are reached. */
-  run(events: number): boolean {
-    const { world, end } = this;
+  run(events: number, end = this.end): boolean {
+    const { world } = this;
     const { queue, metrics, adversary } = world;
     const limit = Math.min(events, world.options.maxEvents);
     if (this.exception !== null) return false;
@@ -63,7 +65,7 @@ export class Simulation {
       }
       return metrics.events >= events;
     } catch (error) {
-      if (this.rewindsAfter(error)) return this.run(events);
+      if (this.rewindsAfter(error)) return this.run(events, end);
       this.stopAt(this.explained(error));
       return false;
     } finally {
@@ -210,8 +212,10 @@ export class Simulation {
     timer.inForce = none;
     this.world.begin(entity, happeningNumbers.timer, record, timer.name);
     const handler = entity.record.onTimer[timer.name] ?? handlerMissing(entity.record, "onTimer", timer.name);
+    const { sent } = this.world.metrics;
     const result = handler(entity.state as never, timer.context);
     commit(this.world, entity, timer.name, result);
+    if (this.world.metrics.sent === sent) this.idleTimers++;
   }
 
   /** Marks a write as synced, even if the node is still too busy to process the event. */

@@ -27,7 +27,7 @@ import { knownMessages } from "./versions.ts";
 export type Forgery = { readonly event: number; readonly node: NodeId; readonly signature: Signature };
 
 /** How many steps at the beginning of a run are checked and frozen, with and without a trace. Later, it is one in 256. */
-const checkedSteps = { traced: 2_000, untraced: 100 };
+const checkedSteps = { traced: 2_000, untraced: 100, unseen: 0 };
 
 /** The complete state of a run. */
 export class World {
@@ -63,6 +63,7 @@ export class World {
   /** Null until a live program starts. */
   live: LiveRun | null = null;
   private loadableDraws = 0;
+  private scheduledFaults = 0;
   /** Whether the run notes which facts of live programs its properties read. */
   notesReads = true;
   /** The number of lines that a console has reported. */
@@ -98,15 +99,19 @@ export class World {
     const isCorrupting = model.links.corruption !== null || faults.some(({ kind }) => kind === "corrupt");
     this.canReceiveGarbled = isCorrupting && !model.links.checksum;
     this.knownMessages = knownMessages(protocol, options.versions);
-    this.checkedSteps = options.trace ? checkedSteps.traced : checkedSteps.untraced;
+    const unchecked = options.interceptor ? checkedSteps.unseen : checkedSteps.untraced;
+    this.checkedSteps = options.trace ? checkedSteps.traced : unchecked;
     this.trace = options.trace ? new Trace(names.length) : null;
     for (const { place, name } of this.entities)
       this.queue.push(guests?.starts.get(name) ?? 0, place, none, 0, kinds.start, none, null);
-    this.adversary.timed.forEach(({ at, fault }, i) => {
-      // Node faults strike after the node has started, except omissions, which can affect its first messages.
-      const first = "node" in fault && fault.kind !== "omit" ? Math.max(1, at) : at;
-      this.queue.push(first, none, none, i, kinds.fault, none, fault);
-    });
+    for (const { at, fault } of this.adversary.timed) this.schedule(fault, at);
+  }
+
+  /** Lets a fault strike at this time, after those that were scheduled for it earlier. */
+  schedule(fault: WorldFault, at: number): void {
+    // Node faults strike after the node has started, except omissions, which can affect its first messages.
+    const first = "node" in fault && fault.kind !== "omit" ? Math.max(1, at) : at;
+    this.queue.push(first, none, none, this.scheduledFaults++, kinds.fault, none, fault);
   }
 
   private entity(name: NodeId, place: number, names: readonly NodeId[], record: AnyProtocol): Entity {

@@ -1,5 +1,6 @@
 /** Protocols whose handlers drive running programs, as services do. Their states are only reports, so no tool may go back to one. */
 import { isRecord } from "../values/is-record.ts";
+import type { AnyProtocol } from "./protocol.ts";
 
 const live = Symbol.for("lightcone.live");
 
@@ -7,6 +8,10 @@ const live = Symbol.for("lightcone.live");
 export type Surroundings = {
   readonly crashes: "machine" | "process" | "both";
   readonly epochMs: number;
+  /** How long the clients wait. Only a run of `simulateServices` has it. */
+  readonly patienceMs?: number;
+  /** Fields that replace those of the first states of tables, by node. */
+  readonly states?: Readonly<Record<string, object>>;
   /** The surroundings that `testService` uses instead. */
   readonly inTests?: Surroundings;
 };
@@ -16,6 +21,12 @@ const plain: Surroundings = Object.freeze({ crashes: "machine", epochMs: 0 });
 /** Marks a protocol by its `init`, so that the mark survives when the protocol is spread. */
 export const asLive = <Init extends object>(init: Init, surroundings = plain): Init =>
   Object.assign(init, { [live]: surroundings });
+
+/** The same protocol in other surroundings. */
+export const withSurroundings = (protocol: AnyProtocol, surroundings: Surroundings): AnyProtocol => ({
+  ...protocol,
+  init: asLive(protocol.init.bind(protocol), surroundings),
+});
 
 export const surroundingsOf = ({ init }: { readonly init: object }): Surroundings =>
   (init as { readonly [live]?: Surroundings })[live] ?? plain;

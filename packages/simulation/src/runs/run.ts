@@ -18,6 +18,7 @@ import { flag } from "../values/shape.ts";
 import type { Fields } from "../views/caption-event.ts";
 import { checkCases } from "../views/cases.ts";
 import { type PictureOptions, readPictureOptions } from "../views/picture-options.ts";
+import { checkScenarios } from "../views/scenarios.ts";
 import type { SceneViewContext, StateView } from "../views/state-view.ts";
 
 /** The totals of a run. Times are integer microseconds of virtual time. */
@@ -158,16 +159,18 @@ export class Run<State = unknown, Message = Tagged> {
     ...picture
   }: PictureOptions<State, Message, NoInfer<Operation>> & {
     view?(state: State, context: SceneViewContext<State>): StateView;
-    /** False drops the moves, the goal, the checks and the cases that the run has, so that it becomes a plain figure. */
+    /** False drops the moves, the goal, the checks, the cases and the scenarios that the run has, so that it becomes a plain figure. */
     game?: boolean;
   } = {}): Run<State, Message> {
     const { protocol } = this;
-    const { moves: _moves, goal: _goal, checks: _checks, cases: _cases, ...figure } = protocol.picture ?? {};
+    const { moves: _moves, goal: _goal, checks: _checks, ...judged } = protocol.picture ?? {};
+    const { cases: _cases, scenarios: _scenarios, ...figure } = judged;
     const merged = {
       ...(flag(game, "drawn(options).game") ? protocol.picture : figure),
       ...readPictureOptions(picture, "drawn(options)"),
     };
     checkCases(merged);
+    if (picture.scenarios) checkScenarios(merged, this);
     return this.#copy({ ...protocol, ...(view && { view }), picture: merged }, this.#captions);
   }
 

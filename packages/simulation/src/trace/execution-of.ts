@@ -95,6 +95,9 @@ export function executionOf(run: Run, limits: ExecutionLimits = {}): Execution {
     history: run.history,
     deeds: deedsUpTo(trace, excerpt, count),
     warnings: trace.warnings,
+    pauses: trace.strikes.flatMap(({ fault, node, at }) =>
+      fault.kind === "pause" ? { node, at, until: at + microseconds(fault.forMs) } : [],
+    ),
     options,
   });
 }

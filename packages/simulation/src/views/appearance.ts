@@ -45,6 +45,8 @@ export type Appearance = {
   readonly goal?: StoredGoal;
   /** The results of the picture's `checks`. A run that has thrown, or whose end is not in the execution, has none. @internal */
   readonly checks?: readonly CheckResult[];
+  /** Whether the picture has `scenarios`. @internal */
+  readonly hasScenarios?: boolean;
   /** The faults that the model allows. Only a scene with a goal has it, and keeps to it. */
   readonly allowed?: Allowed;
   readonly plays?: boolean;
@@ -87,6 +89,7 @@ export const readAppearance = record<Appearance>({
   moves: orAbsent(listOf(readStoredMove)),
   goal: orAbsent(readStoredGoal),
   checks: orAbsent(listOf(readCheckResult)),
+  hasScenarios: orAbsent(flag),
   allowed: orAbsent(readAllowed),
   plays: orAbsent(flag),
   mistakes: orAbsent(listOf(text)),

@@ -44,6 +44,8 @@ export function checkCases(scene: PictureOptions): void {
     const own = run.protocol.picture ?? {};
     if (writtenCases(own).length > 0)
       throw new Mistake(`The case “${name}” has cases of its own: move them to the scene's cases.`);
+    if (own.scenarios !== undefined)
+      throw new Mistake(`The case “${name}” has scenarios: give them only to its scene.`);
     const wanted = Object.keys(scene.checks);
     const given = Object.keys(own.checks ?? scene.checks);
     if (given.length === wanted.length && given.every((key) => wanted.includes(key))) continue;
@@ -61,6 +63,7 @@ export function casesOf({ protocol: { picture: scene = {} } }: Run): Run[] {
     const own = run.protocol.picture ?? {};
     const given: SceneChecks = own.checks ?? scene.checks!;
     const checks = Object.fromEntries(Object.keys(scene.checks!).map((key) => [key, given[key]!]));
+    if (own.attack === false) return run.drawn({ game: false, checks: checksOfCase(checks, name) });
     const goal = own.goal ?? rulesOf(scene.goal);
     const moves = own.moves ?? scene.moves;
     return run.drawn({ checks: checksOfCase(checks, name), ...(goal && { goal }), ...(moves && { moves }) });

@@ -1,25 +1,15 @@
 /** The checks of a scene, and their results on one run. */
 import { type Phrased, withPeriod } from "@lightcone/base";
 import { textOfError } from "../engine/exception.ts";
+import type { ScriptLine } from "../clients/scripted.ts";
 import type { NodeId, Tagged } from "../protocol/protocol.ts";
-import type { HistoryEvent } from "../trace/history.ts";
 import { isRecord } from "../values/is-record.ts";
 import { Mistake } from "../values/mistake.ts";
 import { aFunction, flag, orAbsent, record, refuse, type Shape, text } from "../values/shape.ts";
-import type { Untyped } from "../values/untyped.ts";
+import { type ClientAnswer, listAnswers, unansweredIn } from "./answers.ts";
 import type { Fields } from "./caption-event.ts";
 import { readPhrased } from "./phrased.ts";
 import type { SceneEvent } from "./scene-event.ts";
-
-/** A client's request and its outcome. */
-type ClientAnswer = {
-  readonly client: NodeId;
-  readonly operation: Untyped;
-  /** Null unless the request has succeeded. */
-  readonly result: Untyped;
-  /** Infinity unless the request has succeeded. */
-  readonly waitedMs: number;
-};
 
 /** True, a sentence that says what is wrong, or the result of `fails`. */
 type CheckOutcome = boolean | string | { readonly says: string; readonly reason: string | null };
@@ -33,9 +23,19 @@ type Check<State, Message, Operation> = {
   ): CheckOutcome;
 };
 
+/** A check that is called for each answer, until it fails. */
+type CheckOfEach<State, Message, Operation> = {
+  each(answer: ClientAnswer, ...rest: Parameters<Check<State, Message, Operation>["check"]>): CheckOutcome;
+};
+
 /** As in `judge`, a key is a sentence that should be true, or the id of a check that has such a sentence. */
 export type SceneChecks<State = Fields, Message = Tagged, Operation = Fields> = Readonly<
-  Record<string, Check<State, Message, Operation>["check"] | Check<State, Message, Operation>>
+  Record<
+    string,
+    | Check<State, Message, Operation>["check"]
+    | Check<State, Message, Operation>
+    | CheckOfEach<State, Message, Operation>
+  >
 >;
 
 export type CheckFailure = {
@@ -53,6 +53,8 @@ export type CheckResult = { readonly id: string; readonly sentence: string; read
 
 const checkWithId = record<Check<Fields, Tagged, Fields>>({ sentence: text, check: aFunction });
 
+const checkOfEach = record<CheckOfEach<Fields, Tagged, Fields>>({ each: aFunction });
+
 const example = '{ "A is done": ({ A }) => A.isDone || "A never finishes." }';
 
 export const readChecks: Shape<SceneChecks> = (value, where) => {
@@ -60,7 +62,8 @@ export const readChecks: Shape<SceneChecks> = (value, where) => {
     return refuse(value, where, `at least one check under its name, as in ${example}`);
   for (const [key, given] of Object.entries(value)) {
     const place = `${where}[${JSON.stringify(key)}]`;
-    if (isRecord(given)) checkWithId(given, place);
+    if (isRecord(given) && "each" in given) checkOfEach(given, place);
+    else if (isRecord(given)) checkWithId(given, place);
     else if (typeof given !== "function") refuse(given, place, `a function, as in ${example}`);
   }
   const checks = listChecks(value as SceneChecks);
@@ -89,12 +92,22 @@ export const readCheckResult = record<CheckResult>({
 /** The checks in their order, with the ids that `judge` gives. */
 export function listChecks(checks: SceneChecks): (Check<Fields, Tagged, Fields> & { readonly id: string })[] {
   let unnamed = 0;
-  return Object.entries(checks).map(([key, given]) =>
-    typeof given === "function"
-      ? { id: `check ${(unnamed += 1)}`, sentence: key, check: given }
-      : { id: key, ...given },
-  );
+  return Object.entries(checks).map(([key, given]) => {
+    if ("sentence" in given) return { id: key, ...given };
+    const check = typeof given === "function" ? given : checkEach(given);
+    return { id: `check ${(unnamed += 1)}`, sentence: key, check };
+  });
 }
+
+const checkEach =
+  ({ each }: CheckOfEach<Fields, Tagged, Fields>): Check<Fields, Tagged, Fields>["check"] =>
+  (states, answers, end) => {
+    for (const answer of answers.slice()) {
+      const outcome = each(answer, states, answers, end);
+      if (outcome !== true) return outcome;
+    }
+    return true;
+  };
 
 const caseName = Symbol("case");
 
@@ -104,15 +117,25 @@ export const checksOfCase = (checks: SceneChecks, name: string): SceneChecks => 
   [caseName]: name,
 });
 
-/** @param mustAnswer whether a request without an answer is a failure, even if no check notices it */
-export function resultsOf(checks: SceneChecks, end: SceneEvent<Fields>, mustAnswer: boolean): CheckResult[] {
+type Demands = {
+  readonly requests: readonly ScriptLine[] | undefined;
+  /** Whether a request without an answer is a failure, even if no check notices it. */
+  readonly mustAnswer: boolean;
+};
+
+export function resultsOf(
+  checks: SceneChecks,
+  end: SceneEvent<Fields>,
+  { requests = [], mustAnswer }: Demands,
+): CheckResult[] {
+  const answers = listAnswers(end, requests);
   const name = (checks as { readonly [caseName]?: string })[caseName];
   const listed = listChecks(checks);
   // Each check gets its own list, because it may sort it.
   const failures = listed.map((one) =>
-    failureOf(one.sentence, () => one.check(end.states, answersIn(end.history), end)),
+    failureOf(one.sentence, () => one.check(end.states, [...answers], end)),
   );
-  if (mustAnswer && !failures.some(Boolean)) failures[failures.length - 1] = silenceIn(end.history);
+  if (mustAnswer && !failures.some(Boolean)) failures[failures.length - 1] = silenceIn(end, requests);
   return listed.map(({ id, sentence }, place) => {
     const failure = failures[place];
     if (failure === undefined) return { id, sentence };
@@ -163,33 +186,11 @@ function kindOf(outcome: unknown): string {
   return typeof outcome === "object" ? "an object" : `a ${typeof outcome}`;
 }
 
-/** Each request with its last event, if it has ended. */
-function requestsIn(history: readonly HistoryEvent[]) {
-  const keyOf = ({ client, id }: HistoryEvent) => `${client} ${id}`;
-  const ends = new Map(history.filter(({ kind }) => kind !== "invoke").map((end) => [keyOf(end), end]));
-  return history
-    .filter(({ kind }) => kind === "invoke")
-    .map((start) => ({ start, end: ends.get(keyOf(start)) }));
-}
-
-const answersIn = (history: readonly HistoryEvent[]): ClientAnswer[] =>
-  requestsIn(history).map(({ start: { client, operation, at }, end }) =>
-    end?.kind === "ok"
-      ? { client, operation, result: end.result, waitedMs: (end.at - at) / 1_000 }
-      : { client, operation, result: null, waitedMs: Infinity },
-  );
-
-/** The clients with a request that has no answer. An error counts as an answer. */
-export const unansweredIn = (history: readonly HistoryEvent[]): NodeId[] => [
-  ...new Set(
-    requestsIn(history)
-      .filter(({ end }) => end === undefined || (end.kind === "info" && end.result === null))
-      .map(({ start }) => start.client),
-  ),
-];
-
-function silenceIn(history: readonly HistoryEvent[]): CheckFailure | undefined {
-  const [client] = unansweredIn(history);
+function silenceIn(
+  { history }: SceneEvent<Fields>,
+  requests: readonly ScriptLine[],
+): CheckFailure | undefined {
+  const [client] = unansweredIn(history, requests);
   if (client === undefined) return undefined;
   const says = `${client} has no answer, although no fault has happened.`;
   return { ...ownFailure(says, { key: "unansweredWithoutFault", client }), reason: "no answer" };

@@ -60,7 +60,7 @@ export function endOfRun(execution: Execution, seen: SceneEvents): SceneEvent<Fi
   const { events, skipped = 0, total } = execution;
   const last = seen.at(-1)?.[1];
   if (last === undefined || throws(last) || skipped + events.length < total) return undefined;
-  return asEnd(execution, last);
+  return asEnd(last);
 }
 
 /** Calls one of the author's functions, and notes its mistake if it throws. */
@@ -90,7 +90,7 @@ export function goalIn(
     if (throws(described)) break;
     if (when?.(described)) return { ...rules, ...reachedAt(event, described) };
     if (!described.isLast || skipped + events.length < total) continue;
-    const end = asEnd(execution, described);
+    const end = asEnd(described);
     if (atEnd?.(end)) return { ...rules, isJudgedAtEnd: true, ...reachedAt(event, end) };
     const reason = caption("missed", () => missed?.(end));
     return {

@@ -18,6 +18,7 @@ import { readCases, type SceneCases } from "./cases.ts";
 import { readChecks, type SceneChecks } from "./checks.ts";
 import { checkGoal, type Goal } from "./goal.ts";
 import { checkMove, type Move } from "./moves.ts";
+import { readScenarios, type Scenarios } from "./scenarios.ts";
 import type { SceneEvent } from "./scene-event.ts";
 
 /** A message as `PictureOptions` see it: any record with a type, also a client's request or its reply. */
@@ -100,6 +101,10 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
   readonly checks?: SceneChecks<State, Message, Operation>;
   /** Further runs in which a repair must keep the checks. A key, such as "On another day", begins the verdict on its runs. */
   readonly cases?: SceneCases;
+  /** For a case: false leaves it unattacked, so the opponent only judges its own run. */
+  readonly attack?: boolean;
+  /** For the scene of an exercise with services: the requests and the limits from which the opponent generates further runs. */
+  readonly scenarios?: Scenarios;
   /** Whether the scene plays by itself when it comes into view. */
   readonly plays?: boolean;
 };
@@ -121,5 +126,7 @@ export const readPictureOptions = record<PictureOptions>({
   goal: orAbsent(checkGoal),
   checks: orAbsent(readChecks),
   cases: orAbsent(readCases),
+  attack: orAbsent(flag),
+  scenarios: orAbsent(readScenarios),
   plays: orAbsent(flag),
 });

@@ -4,7 +4,7 @@ import type { Execution } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { type CaptionEvent, described, type Fields, timeOrder } from "./caption-event.ts";
 import { callsIn, type SceneCall } from "./scene-calls.ts";
-import { faultsIn, type SceneFault } from "./scene-faults.ts";
+import { faultsIn, type Pause, type SceneFault } from "./scene-faults.ts";
 
 /** An event as the narrator and the goal of a scene see it. */
 export type SceneEvent<State, Message = Tagged, Operation = Fields> = CaptionEvent<State> & {
@@ -68,11 +68,12 @@ export function sceneEvents(
   execution: Execution,
   history: readonly HistoryEvent[],
   wrongAnswer: number | undefined,
+  pauses: readonly Pause[] = [],
 ): SceneEvents {
   const { events, nodes, clients } = execution;
   const order = timeOrder(execution);
   const calls = callsIn(execution, history);
-  const faults = faultsIn(execution);
+  const faults = faultsIn(execution, pauses);
   const all: [number, SceneEvent<Fields>][] = [];
   let states: Readonly<Record<NodeId, Fields>> = {};
   let down: readonly NodeId[] = [];
@@ -102,8 +103,8 @@ export function sceneEvents(
 }
 
 /** The last event, with the faults that came after it. A cut, for example, is not an event. */
-export const asEnd = (execution: Execution, last: SceneEvent<Fields>): SceneEvent<Fields> => ({
+export const asEnd = (last: SceneEvent<Fields>): SceneEvent<Fields> => ({
   ...last,
   past: last.past,
-  faults: faultsIn(execution).map(({ fault }) => fault),
+  faults: (last as SceneEvent<Fields> & Placed)[place].faults.map(({ fault }) => fault),
 });

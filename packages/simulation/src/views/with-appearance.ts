@@ -19,6 +19,7 @@ import { endOfRun, goalIn, narrationOf, type Tried, wrongAnswerIn } from "./narr
 import { writerOf } from "./phrased.ts";
 import { type DrawnMessage, type PictureOptions, readPictureOptions } from "./picture-options.ts";
 import { type SceneEvents, sceneEvents } from "./scene-event.ts";
+import type { Pause } from "./scene-faults.ts";
 import { type Programs, reasonOf, viewsOf } from "./stored-views.ts";
 
 /** What a simulated run knows beyond its execution. The counterexample of an exploration has none of it. */
@@ -28,6 +29,7 @@ type Background = {
   readonly deeds?: Appearance["deeds"];
   /** @internal */
   readonly warnings?: Appearance["warnings"];
+  readonly pauses?: readonly Pause[];
 };
 
 /**
@@ -54,7 +56,7 @@ function appearanceOf(
   execution: Execution,
   protocol: AnyProtocol,
   programs: Programs,
-  { history = [], options, deeds = [], warnings = [] }: Background,
+  { history = [], options, deeds = [], warnings = [], pauses }: Background,
 ): Appearance {
   const mistakes: string[] = [];
   const failedOptions: string[] = [];
@@ -76,9 +78,9 @@ function appearanceOf(
   const clients = picture.clients && tried("clients", () => knownNodes(execution, picture.clients!));
   const wrongAnswer = check && tried("check", () => wrongAnswerIn(execution, history, check(history)));
   const readsEvents = picture.narrate || picture.goal || picture.checks;
-  const seen = readsEvents ? sceneEvents(execution, history, wrongAnswer) : [];
+  const seen = readsEvents ? sceneEvents(execution, history, wrongAnswer, pauses) : [];
   const narration = picture.narrate && tried("narrate", () => narrationOf(seen, picture.narrate!));
-  const { goal, checks } = verdictsOn(execution, seen, picture, protocol, tried);
+  const { goal, checks } = verdictsOn(execution, seen, { ...protocol, picture }, options?.requests, tried);
   const mistake = checks?.find(({ failure }) => failure?.isMistake)?.failure;
   if (mistake !== undefined) {
     failedOptions.push("checks");
@@ -100,6 +102,7 @@ function appearanceOf(
     ...(moves && { moves }),
     ...(goal && { goal }),
     ...(checks && { checks }),
+    ...(picture.scenarios && { hasScenarios: true }),
     ...(goal && options && { allowed: allowedBy(options) }),
     ...(plays && { plays }),
     ...(mistakes.length > 0 && { mistakes, failedOptions }),
@@ -110,16 +113,18 @@ function appearanceOf(
 function verdictsOn(
   execution: Execution,
   seen: SceneEvents,
-  picture: PictureOptions,
-  protocol: AnyProtocol,
+  protocol: AnyProtocol & { readonly picture: PictureOptions },
+  requests: ReadOptions["requests"],
   tried: Tried,
 ): { goal: StoredGoal | undefined; checks?: Appearance["checks"] } {
+  const { picture } = protocol;
   const judged = (goal: PictureOptions["goal"]) =>
     goal ? tried("goal", () => goalIn(execution, seen, goal, tried)) : undefined;
   if (picture.checks === undefined) return { goal: judged(picture.goal) };
   const end = endOfRun(execution, seen);
   const isUndisturbed = end?.faults.length === 0 && execution.envelopes.every(({ fate }) => fate !== "lost");
-  const checks = end && resultsOf(picture.checks, end, isLive(protocol) && isUndisturbed);
+  const mustAnswer = isLive(protocol) && isUndisturbed;
+  const checks = end && resultsOf(picture.checks, end, { requests, mustAnswer });
   const rules = goalWithChecks(picture, protocol);
   const goal = judged(rules && wonByChecks(rules, checks));
   return { goal: goal && { ...goal, hasChecks: true }, checks };

@@ -59,7 +59,7 @@ export default async function Assignment(props: Props) {
           </p>
         )}
         <AssignmentPage
-          assignment={assignmentData(assignment, await course())}
+          assignment={await assignmentData(assignment, await course())}
           urls={{ sandbox, entryPoints }}
         />
         <PrintedTasks assignment={assignment} course={await course()} />

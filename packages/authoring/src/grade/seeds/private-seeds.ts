@@ -1,5 +1,6 @@
 /** Chooses the private seeds of each test. The reference solution shows which tests use them, and that they are fair. */
 import { createHash } from "node:crypto";
+import type { LessonExercise } from "@lightcone/mdx";
 import { Refusal } from "../../command/refusal.ts";
 import type { TestResult } from "../../contained/run-bundled.ts";
 import { complaintsOf, isOnlyUntested } from "../../exercises/judgment.ts";
@@ -40,11 +41,24 @@ export async function addPrivateSeeds(
   const seeded = [...trials].map(([subject, own]) => {
     requirePass(subject, own, notices);
     return {
-      ...subject,
+      ...addBaselines(subject, trials),
       seedOffsets: own.map(({ seedOffset, result }) => (result.isSeeded ? seedOffset : null)),
     };
   });
   return { subjects: [...seeded, ...subjects.filter((subject) => !takesCode(subject))], notices };
+}
+
+/** Gives each exercise of the subject's lesson the baseline that its solution has set, as `record` does for the page. */
+function addBaselines(subject: CodeSubject, trials: ReadonlyMap<CodeSubject, readonly Trial[]>): CodeSubject {
+  if (!("exercise" in subject)) return subject;
+  const { lesson } = subject;
+  function addBaseline(exercise: LessonExercise): LessonExercise {
+    const name = nameOf({ lesson, exercise, tasks: [] });
+    const result = [...trials].find(([other]) => nameOf(other) === name)?.[1][0]?.result;
+    return result && "baseline" in result ? { ...exercise, baseline: result.baseline } : exercise;
+  }
+  const exercises = lesson.exercises.map(addBaseline);
+  return { ...subject, lesson: { ...lesson, exercises }, exercise: addBaseline(subject.exercise) };
 }
 
 async function trySolutions(subjects: readonly CodeSubject[], run: Run, secret: string) {
@@ -55,7 +69,10 @@ async function trySolutions(subjects: readonly CodeSubject[], run: Run, secret: 
     for (let draw = 0; draw < mostDraws && open.length > 0; draw++) {
       const seedOffset = deriveOffset(secret, draw);
       const solutions = open.map((subject) => ownAnswer(subject, "solution"));
-      const results = await runTest(solutions, test, run, () => ({ seedOffset }));
+      const results = await runTest(solutions, test, run, (subject) => ({
+        seedOffset,
+        ...("exercise" in subject && subject.exercise.scene && { opponent: { isSolution: true } }),
+      }));
       for (const [index, subject] of open.entries())
         trials.get(subject)![test] = { seedOffset, result: results[index]! };
       // A stopped run is not seeded, so a slow computer never arrives at other seeds than a fast one.

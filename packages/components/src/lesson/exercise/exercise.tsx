@@ -20,6 +20,7 @@ import { useScenePlace } from "./use-scene-place.ts";
 import { Answer } from "./answer.tsx";
 import type { Help } from "./help.tsx";
 import { Remarks } from "./remarks.tsx";
+import { Rules } from "./rules.tsx";
 import { NotLoaded, NotLoadedDialog, Pending } from "../../ui/not-loaded.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
@@ -85,6 +86,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const task = (
     <div className="lc-task" tabIndex={isBeside ? 0 : undefined} {...language}>
       {children}
+      {exercise.rules && <Rules {...exercise.rules} />}
     </div>
   );
   const help = <LoadedHelp exercise={exercise} answer={answer} />;

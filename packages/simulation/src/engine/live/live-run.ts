@@ -1,4 +1,5 @@
 /** What a run keeps for live programs beyond their states. Nothing here changes the run's fingerprint, except connections. */
+import type { ScriptLine } from "../../clients/scripted.ts";
 import { Mistake } from "../../values/mistake.ts";
 import { type Surroundings, resumedAtIn } from "../../protocol/live.ts";
 import type { NodeView } from "../../protocol/property-types.ts";
@@ -35,6 +36,12 @@ export class LiveRun {
   readonly surroundings: Surroundings;
   /** Null if crashes stop whole machines, which are silent. */
   readonly connections: Connections | null;
+  /** Whether nobody will draw this run, or look at a state before its end. */
+  readonly isUnseen: boolean;
+  /** In such a run, the facts that a node changes in place instead of reporting them. */
+  readonly unreported = new Map<NodeId, object>();
+  /** The requests of `simulate`'s option with this name. */
+  readonly requests: readonly ScriptLine[];
   readonly #world: World;
   readonly #reports = new Map<NodeId, NodeReports>();
   readonly #read = new Set<string>();
@@ -64,6 +71,8 @@ export class LiveRun {
     const stopsProcesses = crashes === "both" ? world.options.seed % 2 !== 0 : crashes === "process";
     this.#world = world;
     this.surroundings = world.surroundings;
+    this.isUnseen = world.options.interceptor !== undefined;
+    this.requests = world.options.requests ?? [];
     this.connections = stopsProcesses ? (Object.freeze(new Connections(world)) as Connections) : null;
     for (const node of world.properties.nodes) this.#watchView(node);
     world.properties.onView = (node) => {

@@ -1,0 +1,213 @@
+/** The opponent's generated scenarios against ordinary code. */
+import { beforeAll, describe, expect, test } from "vitest";
+import { executeChain } from "../runtime/index.ts";
+import { library } from "./library.ts";
+
+const opponentModule = "lightcone/diagrams/opponent";
+
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services", opponentModule]));
+
+const paidOnce = `{
+  "nobody pays twice": { each: ({ client, facts }, { bank }) => !(bank.charges[facts.order] > 1) || client + " pays twice." },
+  "everybody pays": {
+    each: ({ client, facts, isInterrupted }, { bank }) => isInterrupted || facts.order in bank.charges || client + " pays nothing.",
+  },
+}`;
+
+const shop = ({ limits = "{ customers: 40, lose: { perCall: 1 } }", checks = paidOnce, more = "" } = {}) => `
+import { simulateServices } from "lightcone/services";
+import { judgeScene } from "${opponentModule}";
+const bank = {
+  state: { charges: {}, _keys: {}, fee: 0 },
+  "POST /charges"({ state, body, query }) {
+    if (!state._keys[query.key]) state.charges[body] = (state.charges[body] ?? 0) + 1;
+    state._keys[query.key] = true;
+    return state.fee;
+  },
+};
+const orders = (id, dollars) => ({ operation: "POST /orders order-" + id, facts: { order: "order-" + id, dollars } });
+const services = { shop: { "POST /orders": ({ body }) => pay(body) }, bank };
+judgeScene(simulateServices(services, { requests: [{ client: "Ann", ...orders(7, 1) }] }).drawn({
+  scenarios: { request: ({ id, any }) => orders(id, any.of(1, 99)), limits: ${limits}, ${more} },
+  checks: ${checks},
+}));`;
+
+const paying = (key = "order", { attempts = 3, before = "" } = {}) => `${before}
+async function pay(order) {
+  const key = ${key};
+  for (let attempt = 0; attempt < ${attempts}; attempt++) {
+    const options = { method: "POST", body: order, signal: AbortSignal.timeout(500) };
+    const response = await fetch("http://bank/charges?key=" + key, options).catch(() => null);
+    if (response) return response.json();
+  }
+  return "sorry";
+}`;
+
+function evaluate(answer, scene, settings = {}) {
+  const chain = [
+    { id: "answer", source: answer, isNodeMemory: true },
+    { id: "answer/test", source: scene },
+  ];
+  const request = { chain, seed: 1, budget: 60_000, opponent: { effort: 0.1, ...settings } };
+  return executeChain(request, { library, realm: globalThis });
+}
+
+function judge(answer, scene = shop(), settings = {}) {
+  const { error, outputs } = evaluate(answer, scene, settings);
+  expect(error).toBeNull();
+  return outputs.at(-1).shown.data;
+}
+
+const tellFailure = ({ findings }) => {
+  const { says, account } = findings.find(({ passes }) => !passes);
+  return [says, account?.advice, account?.clues].join(" ");
+};
+
+const countScenarios = ({ findings }) =>
+  Number(/([\d,]+) generated/.exec(findings[0].says)[1].replace(",", ""));
+
+describe("a right answer", () => {
+  test("passes, and hears what it has withstood", () => {
+    const { passes, findings } = judge(paying());
+    expect(passes).toBe(true);
+    expect(findings[0].says).toMatch(/withstands \d+ generated scenarios with up to 40 customers/);
+  });
+
+  test("gets the same judgment each time", () => expect(judge(paying())).toEqual(judge(paying())));
+
+  test("faces about as many scenarios with a random key", { tags: "deep" }, () => {
+    const random = judge(paying("crypto.randomUUID()"));
+    expect(random.passes).toBe(true);
+    expect(countScenarios(random) / countScenarios(judge(paying()))).toBeGreaterThan(0.7);
+  });
+
+  test("faces about as many scenarios with an idle timer", { tags: "deep" }, () => {
+    const before = "let timer;";
+    const idle = judge(paying("((timer ??= setInterval(() => {}, 1000)), order)", { before }));
+    expect(idle.passes).toBe(true);
+    expect(countScenarios(idle) / countScenarios(judge(paying()))).toBeGreaterThan(0.5);
+  });
+
+  test("faces fewer scenarios under small limits", { tags: "deep" }, () => {
+    const small = judge(paying(), shop({ limits: "{ customers: 1 }" }));
+    expect(countScenarios(small)).toBeLessThan(countScenarios(judge(paying())));
+  });
+});
+
+describe("a failure is a short story", () => {
+  test("with one customer and one loss", () =>
+    expect(tellFailure(judge(paying("order", { attempts: 1 })))).toMatch(
+      /^Ann pays nothing\..*At 0 ms, Ann sends “POST \/orders order-1” to the shop\. At 20 ms, the call .* to the bank gets lost\.\s*$/,
+    ));
+
+  test("with two customers at the same moment", () =>
+    expect(tellFailure(judge(paying("Date.now()")))).toMatch(
+      /At 0 ms, Ann sends .* At 0 ms, Bea sends [^.]*\.\s*$/,
+    ));
+
+  test("with a crowd as one wave, just larger than a number of the code", () => {
+    const judgment = judge(paying("count++ % 17", { before: "let count = 0;" }));
+    expect(tellFailure(judgment)).toMatch(/18 customers send requests such as/);
+    expect(JSON.stringify(judgment.findings[1].shows)).toContain("Ann 1–18");
+  });
+
+  test("with a restart, which erases a counter", () => {
+    const scene = shop({ limits: '{ customers: 3, crash: { nodes: ["shop"], upToMs: 1000, times: 1 } }' });
+    expect(tellFailure(judge(paying("count++", { before: "let count = 0;" }), scene))).toMatch(
+      /the shop crashes/,
+    );
+  });
+
+  test("that names the facts and the states which the opponent has chosen", () => {
+    const checks =
+      '{ "it is cheap": { each: ({ facts, result }) => facts.dollars + result < 104 || "Too dear." } }';
+    const more = "state: ({ any }) => ({ bank: { fee: any.of(0, 5) } })";
+    expect(tellFailure(judge(paying(), shop({ checks, more })))).toMatch(
+      /begins with fee.* 5.*chosen dollars.* 99/,
+    );
+  });
+});
+
+describe("the limits", () => {
+  const limits = `{
+    customers: 9,
+    longestGapMs: 5000,
+    lose: { between: ["shop", "bank"], times: 2 },
+    delay: { upToMs: 700, times: 2 },
+    crash: { nodes: ["bank"], upToMs: 300, times: 1 },
+    pause: { nodes: ["shop"], upToMs: 400, times: 3 },
+    faults: 5,
+  }`;
+  const measures = {
+    "answers.length": 9,
+    "Math.max(0, ...answers.slice(1).map(({ atMs }, place) => Math.round(atMs - answers[place].atMs)))": 5_000,
+    'of("crash").length': 1,
+    'of("pause").length': 3,
+    'of("delay").length': 2,
+    'longest("crash")': 300,
+    'longest("pause")': 400,
+    'longest("delay")': 720,
+  };
+  const checksBelow = (comparison) => {
+    const checks = Object.entries(measures).map(
+      ([measure, most]) => `${JSON.stringify(measure)}(_, answers, { faults }) {
+        const of = (kind) => faults.filter((fault) => fault.kind === kind);
+        const longest = (kind) => Math.max(0, ...of(kind).map(({ timeMs, untilMs }) => Math.round(untilMs - timeMs)));
+        return ${measure} ${comparison} ${most};
+      }`,
+    );
+    return checks.map((check) => `{ ${check} }`);
+  };
+
+  test("are never exceeded", () => {
+    const checks = `Object.assign(${checksBelow("<=").join(", ")})`;
+    const judgment = judge(paying(), shop({ limits, checks }), { effort: 0.3 });
+    expect(judgment.passes || tellFailure(judgment)).toBe(true);
+  });
+
+  test("are all reached", { tags: "deep" }, () => {
+    const judgments = checksBelow("<").map((checks) =>
+      judge(paying(), shop({ limits, checks }), { effort: 1 }),
+    );
+    expect(judgments.map(({ findings }) => findings[0].says)).toEqual(
+      judgments.map(() => expect.stringMatching(/^The check .* fails/)),
+    );
+  });
+
+  test("are in the solution's judgment as phrases, with the names of the checks", () => {
+    const { rules } = judge(paying(), shop(), { isSolution: true });
+    expect(rules.checks).toEqual(["nobody pays twice", "everybody pays"]);
+    expect(rules.limits.flat()).toContainEqual({ key: "limitPerCall", count: 1 });
+  });
+
+  test.each([
+    ["{ customers: 0 }", /customers.*from 1 to 500/],
+    ["{ customers: 501 }", /customers.*from 1 to 500/],
+    ["{ customers: 2, loss: {} }", /loss/],
+    ["{ customers: 2, delay: {} }", /upToMs/],
+    ["{ customers: 2, latencyMs: [9, 1] }", /the least and the most/],
+    ['{ customers: 2, crash: { nodes: ["bnak"], upToMs: 5 } }', /"bnak".*use shop, bank/],
+  ])("%s is refused", (wrong, message) =>
+    expect(evaluate(paying(), shop({ limits: wrong })).error.message).toMatch(message),
+  );
+});
+
+describe("a search that proves nothing does not pass", () => {
+  test("if its scenarios are cut short", () => {
+    const chatter = `async function pay(order) {
+      const call = () => fetch("http://bank/charges?key=" + order, { method: "POST", body: order });
+      if (order !== "order-7") for (let turn = 0; turn < 20; turn++) (async () => { while (true) await call(); })();
+      await call();
+      return order === "order-7" ? "paid" : new Promise(() => {});
+    }`;
+    const { passes, findings } = judge(chatter, shop({ limits: "{ customers: 2 }" }));
+    expect(passes).toBe(false);
+    expect(findings[0]).toMatchObject({ untested: true, says: expect.stringContaining("cut short") });
+  });
+
+  test("if a fault of the limits never strikes the solution", () => {
+    const checks = '{ "she reads it": { each: ({ result }) => result === "free" } }';
+    const { findings } = judge('const pay = () => "free";', shop({ checks }), { isSolution: true });
+    expect(findings[0]).toMatchObject({ untested: true, says: expect.stringContaining("`lose`") });
+  });
+});

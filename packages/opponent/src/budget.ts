@@ -1,0 +1,49 @@
+/** Divides the one budget of a check among the searches. It counts events, so that every machine gives the same verdict. */
+import type { Limits } from "@lightcone/simulation/parts";
+
+/** The most events of a check. */
+const BUDGET = 160_000;
+
+/** A play is traced, drawn and searched for moves, so each of its events counts this many times. */
+const COST_OF_PLAYS = 2;
+
+/** No search gets what another has left, so that the number of plays never changes the number of scenarios. */
+const SHARES = {
+  withScenarios: { plays: 0.35, longDelays: 0.05, otherSeeds: 0, scenarios: 0.6 },
+  without: { plays: 0.65, longDelays: 0.15, otherSeeds: 0.2, scenarios: 0 },
+};
+
+/** Once a check has failed, the verdict is known, and the other checks are worth only a short wait. */
+const AFTER_FAILURE = { plays: 0.25, scenarios: 0.03 };
+
+/** The events that each search may simulate. */
+export type Budget = Readonly<Record<keyof typeof SHARES.without, number>> & {
+  readonly afterFailure: typeof AFTER_FAILURE;
+};
+
+/** @param effort the share of the usual budget */
+export function divideBudget(limits: Limits | undefined, effort: number): Budget {
+  const shares = limits === undefined ? SHARES.without : SHARES.withScenarios;
+  const inPlays = BUDGET / COST_OF_PLAYS;
+  return {
+    // A shorter search might not reach each attack that the author has listed.
+    plays: inPlays * shares.plays * Math.max(1, effort),
+    // A longer search could find that the solution breaks another check, and so change the baseline.
+    longDelays: inPlays * shares.longDelays * Math.min(1, effort),
+    otherSeeds: inPlays * shares.otherSeeds * effort,
+    scenarios: BUDGET * shares.scenarios * effort * (limits ? measureVariety(limits) : 0),
+    afterFailure: { plays: inPlays * AFTER_FAILURE.plays, scenarios: BUDGET * AFTER_FAILURE.scenarios },
+  };
+}
+
+/** Few customers and few faults allow few different scenarios. 30 customers with three faults get the whole share. */
+function measureVariety({ customers, lose, delay, pause, crash, faults = Infinity }: Limits): number {
+  const perKind = [lose, delay, pause, crash].map((limit) => (limit ? (limit.times ?? Infinity) : 0));
+  const mostFaults = Math.min(
+    3,
+    faults,
+    perKind.reduce((sum, times) => sum + times),
+  );
+  const doublings = customers.toString(2).length;
+  return Math.min(1, (doublings * (1 + mostFaults)) / 20);
+}

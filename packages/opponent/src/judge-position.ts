@@ -1,0 +1,27 @@
+/** Reads the outcome of a play. */
+import { movesIn, outcomeOf, type Position } from "@lightcone/diagrams/game";
+import type { Counterexample } from "./attack.ts";
+import { findFailedDuty, listFailedChecks } from "./round-plays.ts";
+import { findReachedLimit } from "./run-limits.ts";
+
+/** Null if the code has done its job. */
+export function judgePosition(position: Position, duty = findFailedDuty(position)): Counterexample | null {
+  const { execution, thrown } = position;
+  const outcome = outcomeOf(position);
+  const limit = findReachedLimit(execution);
+  if (outcome !== "open" && outcome !== "out of moves")
+    return { kind: outcome, ...describePlay(position), ...(thrown && { thrown }), ...(limit && { limit }) };
+  if (execution.appearance?.failedOptions?.includes("missed"))
+    return { kind: "unjudged", ...describePlay(position) };
+  return duty === undefined ? null : { kind: "idle", duty, ...describePlay(position) };
+}
+
+export function describePlay(position: Position) {
+  const { turns, execution } = position;
+  const failed = listFailedChecks(position);
+  return {
+    turns,
+    script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`),
+    ...(failed.length > 0 && { failedChecks: failed, events: execution.total }),
+  };
+}

@@ -1,0 +1,88 @@
+/** Generates scenarios in which limits are at their maximum: each alone, then in pairs, and then all together. Chance rarely gets there. */
+import { createPlainScenario, drawNaming, joinWaves } from "./customers.ts";
+import { Dice } from "./dice.ts";
+import type { Knowledge, Target } from "./knowledge.ts";
+import { type Any, PLAIN_PICKS } from "./picks.ts";
+import type { Picks, Scenario, Storm } from "./scenario.ts";
+import type { Scene } from "./stage.ts";
+
+/** How a scenario differs from a crowd of plain customers who all come at once. */
+type Extreme = {
+  readonly everyMs?: number;
+  readonly pick?: (turn: number) => Picks;
+  readonly target?: Target;
+};
+
+/** The picks that give each number its maximum, and each choice its last value. */
+const MOST_PICKS = PLAIN_PICKS.map(() => 0.999);
+
+export function* generateAtLimits(
+  scene: Scene,
+  knowledge: Knowledge,
+  seed: number,
+  size: number,
+): Generator<Scenario> {
+  const dice = new Dice(seed, `scenarios with ${size} customers`);
+  const paces: Extreme[] = [{ everyMs: 50 }, { everyMs: 1_000 }, { everyMs: scene.longestGapMs }];
+  const crowds = listUnusualPicks(scene).flatMap((picks): Extreme[] => [
+    { pick: () => picks },
+    { pick: (turn) => (turn === 0 ? picks : PLAIN_PICKS) },
+    { pick: (turn) => (turn < size - 1 ? picks : PLAIN_PICKS) },
+    { pick: (turn) => (turn < size / 2 ? picks : PLAIN_PICKS) },
+  ]);
+  const storms = knowledge.targets.map((target): Extreme => ({ target }));
+  const axes = [paces, crowds, storms].filter((axis) => axis.length > 0);
+  const pairs = axes.flatMap((axis, place) =>
+    axes.slice(place + 1).flatMap((other) => axis.flatMap((one) => other.map((two) => ({ ...one, ...two })))),
+  );
+  const build = (extreme: Extreme) => buildScenario(extreme, size, { scene, knowledge, dice });
+  for (const extreme of [{}, ...dice.shuffle(axes.flat()), ...dice.shuffle(pairs)]) yield build(extreme);
+  if (axes.length < 3) return;
+  while (true) yield build(Object.assign({}, ...axes.map((axis) => dice.chooseFrom(axis))));
+}
+
+type Means = { readonly scene: Scene; readonly knowledge: Knowledge; readonly dice: Dice };
+
+function buildScenario(extreme: Extreme, size: number, { scene, knowledge, dice }: Means): Scenario {
+  const { everyMs = 0, pick = () => PLAIN_PICKS, target } = extreme;
+  const affordableMs = knowledge.drawAffordableMs(dice);
+  const gapMs = Math.min(everyMs, Math.max(1_000, Math.ceil(affordableMs / size)));
+  const wave = Array.from({ length: size }, (_, turn) => ({
+    gapMs: turn === 0 ? 0 : gapMs,
+    picks: pick(turn),
+  }));
+  return {
+    ...createPlainScenario(scene),
+    customers: joinWaves([wave], drawNaming(dice)),
+    storms: target === undefined ? [] : [createStorm(target, scene, affordableMs)],
+    picks: dice.choose(PLAIN_PICKS, MOST_PICKS),
+    choiceSeed: 1 + dice.below(1_000_000_000),
+  };
+}
+
+/** Strikes as often and as long as the limits allow. */
+function createStorm(target: Target, { limits }: Scene, affordableMs: number): Storm {
+  const upToMs = target.kind === "lose" ? 0 : limits[target.kind]!.upToMs;
+  const ms = Math.min(upToMs, affordableMs, limits.totalMs ?? Infinity);
+  return { ...target, after: 0, skip: 0, share: 1, times: Infinity, drawMs: () => ms };
+}
+
+/** The picks that change one fact of the plain request, and those that change all. */
+function listUnusualPicks({ request }: Scene): Picks[] {
+  const alternatives: number[][] = [];
+  const any: Any = {
+    of(first, ...others) {
+      alternatives.push(others.map((_, place) => (place + 1.5) / (others.length + 1)));
+      return first;
+    },
+    upTo() {
+      alternatives.push([0.999]);
+      return 0;
+    },
+  };
+  request({ id: "1", atMs: 0, any, earlier: [] });
+  const single = alternatives
+    .slice(0, PLAIN_PICKS.length)
+    .flatMap((picks, place) => picks.map((pick) => PLAIN_PICKS.with(place, pick)));
+  return alternatives.length > 1 ? [...single, MOST_PICKS] : single;
+}

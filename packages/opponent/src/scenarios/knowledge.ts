@@ -1,0 +1,70 @@
+/** What the generators know about the answer: the numbers in its code, and the timers and the links of its runs so far. */
+import type { Dice } from "./dice.ts";
+import type { Played } from "./play.ts";
+import { type Link, mayStrike } from "./saboteur.ts";
+import { type Blow, FAULT_KINDS } from "./scenario.ts";
+import type { Scene } from "./stage.ts";
+
+/** A kind of fault, with a link whose messages can set it off. */
+export type Target = Omit<Blow, "ms"> & { readonly link: string };
+
+/** While nothing else happens, an endless timer may cost about this many events in one gap or fault. Rarely, it may cost far more. */
+const BACKGROUND = { usual: 15, most: 4_000 };
+
+export class Knowledge {
+  readonly numbers: readonly number[];
+  readonly targets: Target[] = [];
+  private readonly timers: number[] = [];
+  private readonly links = new Set<string>();
+  private readonly scene: Scene;
+  /** The time between two events of an endless timer. */
+  private readonly paceMs: number;
+
+  constructor(scene: Scene, numbers: readonly number[], paceMs: number) {
+    this.scene = scene;
+    this.numbers = numbers;
+    this.paceMs = paceMs;
+  }
+
+  learn({ saboteur }: Played): void {
+    for (const ms of saboteur.timers) {
+      // Random waits differ each time, so only two digits count.
+      const step = Number(`1${"0".repeat(Math.max(0, String(Math.ceil(ms)).length - 2))}`);
+      const rounded = Math.ceil(Math.floor(ms) / step) * step;
+      if (!this.timers.includes(rounded)) this.timers.push(rounded);
+    }
+    for (const [name, link] of saboteur.links) if (!this.links.has(name)) this.addLink(name, link);
+  }
+
+  /** The longest gap or fault that the next scenario can afford. */
+  drawAffordableMs(dice: Dice): number {
+    return Math.ceil(this.paceMs * Math.min(BACKGROUND.most, BACKGROUND.usual / dice.fraction()));
+  }
+
+  /** A time from 1 to `mostMs`. It is often just longer than a timer or a number of the code. */
+  drawSpan(dice: Dice, mostMs: number): number {
+    const known = dice.choose(this.timers, this.numbers).filter((ms) => ms >= 10 && ms < mostMs);
+    const aimed = dice.chance(0.4) ? dice.chooseFrom(known) : undefined;
+    const ms = aimed === undefined ? dice.upTo(mostMs) : Math.ceil(aimed) + 1 + dice.upTo(100);
+    return Math.max(1, Math.min(mostMs, ms));
+  }
+
+  /** A count that is just larger than a number of the code; undefined if none is small enough. */
+  drawCount(dice: Dice, most: number): number | undefined {
+    const count = dice.chooseFrom(
+      this.numbers.filter((one) => Number.isInteger(one) && one >= 3 && one < most),
+    );
+    return count && Math.min(most, count + dice.choose(1, 2, count));
+  }
+
+  private addLink(name: string, link: Link): void {
+    const { limits } = this.scene;
+    this.links.add(name);
+    for (const kind of FAULT_KINDS) {
+      const limit = limits[kind];
+      if (limit === undefined) continue;
+      const blows = "nodes" in limit ? limit.nodes.map((node) => ({ kind, node })) : [{ kind }];
+      for (const blow of blows) if (mayStrike(limits, blow, link)) this.targets.push({ ...blow, link: name });
+    }
+  }
+}

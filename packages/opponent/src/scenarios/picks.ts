@@ -1,0 +1,37 @@
+/** Turns the picks of a scenario into the values that an author's functions ask for. */
+import { Mistake } from "@lightcone/simulation";
+import type { Scenarios } from "@lightcone/simulation/parts";
+import type { Picks } from "./scenario.ts";
+
+export type Any = Parameters<Scenarios["request"]>[0]["any"];
+
+export const PICK_COUNT = 8;
+
+export const PLAIN_PICKS: Picks = Array.from({ length: PICK_COUNT }, () => 0);
+
+/** The share of the picks that give less than the limit. */
+const BELOW_LIMIT = 0.8;
+
+/** An integer from 0 to `most`. Each order of magnitude is equally likely, and the limit itself more so. */
+export function scale(pick: number, most: number): number {
+  if (pick >= BELOW_LIMIT) return most;
+  const doublings = (pick / BELOW_LIMIT) * most.toString(2).length;
+  const whole = Math.floor(doublings);
+  const power = Number(1n << BigInt(whole));
+  return Math.min(most, Math.floor(power * (1 + doublings - whole)) - 1);
+}
+
+export function createAny(picks: Picks): Any {
+  let count = 0;
+  function takePick(): number {
+    const round = Math.floor(count / PICK_COUNT);
+    return (picks[count++ % PICK_COUNT]! * (1 + 7_919 * round)) % 1;
+  }
+  return {
+    of: (...values) => values[Math.floor(takePick() * values.length)]!,
+    upTo(most) {
+      if (Number.isSafeInteger(most) && most >= 0) return scale(takePick(), most);
+      throw new Mistake(`any.upTo got ${String(most)}: give a whole number, such as any.upTo(5_000).`);
+    },
+  };
+}

@@ -1,0 +1,207 @@
+/** Strikes the messages of a running scenario. Every fault passes through `admit`, so no scenario leaves the limits, even while it is shrunk. */
+import type { Fault, ScriptLine } from "@lightcone/simulation";
+import type { Interceptor, Limits, SceneFault, SentMessage } from "@lightcone/simulation/parts";
+import { Dice } from "./dice.ts";
+import type { Address, Blow, FaultKind, Scenario, Storm, Strike } from "./scenario.ts";
+import type { Scene } from "./stage.ts";
+
+/** The most faults of a scenario whose limits name no number. */
+const MOST_FAULTS = 500;
+
+/** A fault on a node takes effect just after its message is sent. */
+const MOMENT_MS = 0.001;
+
+/** A link between two services, or between one and its clients, whose name is empty. */
+export type Link = { readonly from: string; readonly to: string };
+
+/** `call` is the call that the message makes or answers. `request` is its method and its path. */
+type Sighting = SentMessage & { readonly link: Link; readonly call: string; readonly request: string };
+
+/** A strike that has happened. */
+export type Struck = Strike & Pick<Sighting, "link" | "request" | "atMs" | "message">;
+
+type Fields = Partial<Record<"id" | "request" | "body", string>> & { readonly type: string };
+
+export const nameLink = ({ from, to }: Link): string => `${from} ${to}`;
+
+/** Whether the limits let this blow follow from a message on this link. */
+export function mayStrike(limits: Limits, { kind, node }: Omit<Blow, "ms">, { from, to }: Link): boolean {
+  if (kind === "pause" || kind === "crash") return node === from || node === to;
+  const { between = [from, to] } = limits[kind]!;
+  return from !== "" && to !== "" && between.includes(from) && between.includes(to);
+}
+
+export class Saboteur implements Interceptor {
+  readonly struck: Struck[] = [];
+  /** The same for the simulator, and as checks see it. */
+  readonly faults: Fault[] = [];
+  readonly sceneFaults: SceneFault[] = [];
+  readonly links = new Map<string, Link>();
+  readonly timers = new Set<number>();
+  /** When the last request is sent, and the last fault so far ends. */
+  calmMs: number;
+  private readonly scene: Scene;
+  private readonly scenario: Scenario;
+  private readonly planned: ReadonlyMap<string, Strike>;
+  private readonly storms: (Storm & { skip: number; times: number })[];
+  private readonly dice: Dice;
+  private readonly calls = new Map<string, Pick<Sighting, "call" | "request">>();
+  private readonly counts = new Map<string, number>();
+  private readonly byKind: Record<FaultKind, number> = { lose: 0, delay: 0, pause: 0, crash: 0 };
+  /** For each call, its losses and delays, and whether its latest message is an answer that has been spared. */
+  private readonly byCall = new Map<string, { lose: number; delay: number; isAnswered: boolean }>();
+  private readonly busyUntil = new Map<string, number>();
+  private readonly losingAllAt = new Map<string, number>();
+  private totalMs = 0;
+  private sentRequests = 0;
+  private openRequests = 0;
+
+  constructor(scene: Scene, scenario: Scenario, requests: readonly ScriptLine[]) {
+    this.scene = scene;
+    this.scenario = scenario;
+    this.calmMs = requests.at(-1)!.atMs;
+    this.planned = new Map(scenario.strikes.map((strike) => [strike.address[scenario.addressedBy], strike]));
+    this.storms = scenario.storms.map((storm) => ({ ...storm }));
+    this.dice = new Dice(Math.floor(scenario.choiceSeed), "storms");
+  }
+
+  onTimer(ms: number): void {
+    this.timers.add(ms);
+  }
+
+  onSend(sent: SentMessage): readonly Fault[] {
+    const sighting = this.identify(sent);
+    const known = this.faults.length;
+    const address = this.address(sighting);
+    if (this.losingAllAt.get(sent.from) === sent.atMs) this.loseWithCrash(sighting);
+    else if (this.planned.size > 0)
+      this.admit(this.planned.get(address[this.scenario.addressedBy]), sighting, address);
+    else this.rage(sighting, address);
+    const tally = this.byCall.get(sighting.call);
+    if (tally) tally.isAnswered = sent.message.type === "Answer" && this.faults.length === known;
+    return this.faults.slice(known);
+  }
+
+  private identify(sent: SentMessage): Sighting {
+    const { from, to } = sent;
+    const { type, id, request = "", body = "" } = sent.message as Fields;
+    const link = { from: type === "Request" ? "" : from, to: type === "Reply" ? "" : to };
+    if (!this.links.has(nameLink(link))) this.links.set(nameLink(link), link);
+    if (type === "Call")
+      this.calls.set(`${from} ${id}`, { call: `${from} ${to} ${request} ${body}`, request });
+    if (type === "Call" || type === "Answer")
+      return { ...sent, link, ...this.calls.get(`${type === "Call" ? from : to} ${id}`)! };
+    if (type === "Request") this.noteRequest();
+    else this.openRequests--;
+    const customer = this.scenario.customers[Number(id!.slice(id!.lastIndexOf("-") + 1)) - 1]!;
+    return { ...sent, link, call: String(customer.number), request };
+  }
+
+  /** If nobody waits, an equal call for a new customer is not a retry of one that has its answer. */
+  private noteRequest(): void {
+    if (this.openRequests === 0)
+      for (const [call, { isAnswered }] of this.byCall) if (isAnswered) this.byCall.delete(call);
+    this.openRequests++;
+    this.sentRequests++;
+  }
+
+  private get latestCustomer() {
+    return this.scenario.customers[Math.max(0, this.sentRequests - 1)]!;
+  }
+
+  private address({ link, call, message }: Sighting): Address {
+    return {
+      call: this.count(`${message.type} ${call}`),
+      place: this.count(`${this.latestCustomer.number} ${nameLink(link)}`),
+    };
+  }
+
+  private count(name: string): string {
+    const nth = (this.counts.get(name) ?? 0) + 1;
+    this.counts.set(name, nth);
+    return `${nth} ${name}`;
+  }
+
+  private rage(sighting: Sighting, address: Address): void {
+    const { number, isProbe } = this.latestCustomer;
+    if (isProbe) return;
+    for (const storm of this.storms) {
+      const { link, after, share, drawMs, skip: _skip, times: _times, ...blow } = storm;
+      if (storm.times === 0 || number < after || !mayStrike(this.scene.limits, blow, sighting.link)) continue;
+      if (link !== undefined && link !== nameLink(sighting.link)) continue;
+      if (storm.skip-- > 0 || !this.dice.chance(share)) continue;
+      if (!this.admit({ ...blow, ms: drawMs() }, sighting, address)) continue;
+      storm.times--;
+      return;
+    }
+  }
+
+  private admit(blow: Blow | undefined, sighting: Sighting, address: Address): boolean {
+    if (blow === undefined || !this.isWithinLimits(blow, sighting)) return false;
+    const { kind, node, ms } = blow;
+    const { link, request, atMs, message, call } = sighting;
+    this.struck.push({ ...blow, address, link, request, atMs, message });
+    this.byKind[kind]++;
+    this.totalMs += ms;
+    if (kind === "lose" || kind === "delay") {
+      const tally = this.byCall.get(call) ?? { lose: 0, delay: 0, isAnswered: false };
+      this.byCall.set(call, { ...tally, [kind]: tally[kind] + 1 });
+      this.strikeMessage(blow, sighting);
+    } else this.strikeNode(blow, node!, sighting);
+    return true;
+  }
+
+  private isWithinLimits(blow: Blow, { link, call, atMs }: Sighting): boolean {
+    const { limits } = this.scene;
+    const { kind, node, ms } = blow;
+    if (!mayStrike(limits, blow, link) || this.struck.length >= (limits.faults ?? MOST_FAULTS)) return false;
+    if (this.byKind[kind] >= (limits[kind]!.times ?? Infinity)) return false;
+    if (this.totalMs + ms > (limits.totalMs ?? Infinity)) return false;
+    if (kind === "pause" || kind === "crash") return atMs > (this.busyUntil.get(node!) ?? -1);
+    return (this.byCall.get(call)?.[kind] ?? 0) < (limits[kind]!.perCall ?? Infinity);
+  }
+
+  private strikeMessage({ kind, ms }: Blow, sent: SentMessage): void {
+    const { from, to, nth, atMs } = sent;
+    const forMs = this.scenario.latencyMs + ms;
+    if (kind === "lose") this.add({ kind: "drop", from, to, nth }, tellOfMessage("lose", sent, atMs));
+    else this.add({ kind: "delay", from, to, nth, forMs }, tellOfMessage("delay", sent, addMs(atMs, forMs)));
+  }
+
+  private strikeNode({ kind, ms, loses }: Blow, node: string, sighting: Sighting): void {
+    const timeMs = addMs(sighting.atMs, MOMENT_MS);
+    const untilMs = addMs(timeMs, ms);
+    const told = { nodes: [node], message: null, timeMs, untilMs };
+    const on = { atMs: timeMs };
+    this.busyUntil.set(node, untilMs);
+    if (kind === "pause") return this.add({ kind, node, on, forMs: ms }, { ...told, kind });
+    if (loses !== undefined && node === sighting.from) this.loseWithCrash(sighting);
+    if (loses === "all") this.losingAllAt.set(node, sighting.atMs);
+    this.add({ kind: "crash", node, on, disk: "synced" }, { ...told, kind: "crash" });
+    this.add({ kind: "restart", node, on: { atMs: untilMs } }, { ...told, kind: "restart", timeMs: untilMs });
+  }
+
+  /** A process that dies may never send a call that it has begun. */
+  private loseWithCrash(sent: SentMessage): void {
+    const { from, to, nth, atMs, message } = sent;
+    if (message.type === "Call")
+      this.add({ kind: "drop", from, to, nth, withCrash: true }, tellOfMessage("lose", sent, atMs));
+  }
+
+  private add(fault: Fault, told: SceneFault): void {
+    this.faults.push(fault);
+    this.sceneFaults.push(told);
+    this.calmMs = Math.max(this.calmMs, told.untilMs);
+  }
+}
+
+const tellOfMessage = (kind: "lose" | "delay", sent: SentMessage, untilMs: number): SceneFault => ({
+  kind,
+  nodes: [sent.from, sent.to],
+  message: sent.message,
+  timeMs: sent.atMs,
+  untilMs,
+});
+
+/** The simulator counts whole microseconds. */
+const addMs = (a: number, b: number): number => Math.round((a + b) * 1_000) / 1_000;

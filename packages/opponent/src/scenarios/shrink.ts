@@ -1,0 +1,145 @@
+/** Shrinks a failing scenario to a short story. Every candidate runs within the limits, like any other scenario. */
+import { minimize } from "@lightcone/checkers/findings";
+import type { Meter } from "@lightcone/simulation";
+import { createPlainScenario, nameInOrder } from "./customers.ts";
+import { type Played, playScenario } from "./play.ts";
+import type { Customer, Scenario } from "./scenario.ts";
+import { MOST_INDIVIDUALS, type Scene } from "./stage.ts";
+
+/** The limit of the work, in events: this many runs of the original size, but within these bounds. */
+const EFFORT = { runs: 30, least: 12_000, most: 36_000 };
+
+/** A candidate gets only this many events to finish its work. The result is confirmed with the usual number. */
+const SHORT_TAIL = 200;
+
+/** Times are rounded only in a story with at most this many steps. */
+const MOST_ROUNDED = 10;
+
+const CROWD_GAPS = [0, 100, 1_000];
+
+export function shrinkScenario(scene: Scene, found: Played, check: number, meter: Meter): Played {
+  const shrunk = new Shrinker(scene, found, check, meter).shrink();
+  const confirmed = playScenario(scene, shrunk, meter);
+  return confirmed.failures?.[check] ? confirmed : found;
+}
+
+class Shrinker {
+  private best: Scenario;
+  private left: number;
+  private readonly tried = new Set<string>();
+  private readonly scene: Scene;
+  private readonly check: number;
+  private readonly meter: Meter;
+
+  constructor(scene: Scene, found: Played, check: number, meter: Meter) {
+    this.scene = scene;
+    this.check = check;
+    this.meter = meter;
+    this.best = found.scenario;
+    this.left = Math.min(EFFORT.most, Math.max(EFFORT.least, EFFORT.runs * found.cost));
+  }
+
+  shrink(): Scenario {
+    for (let before = ""; before !== JSON.stringify(this.best);) {
+      before = JSON.stringify(this.best);
+      this.simplifySetting();
+      this.attempt({ strikes: [] });
+      this.removeCustomers("call");
+      minimize(this.best.strikes, (strikes) => this.attempt({ strikes, addressedBy: "call" }));
+      if (this.best.strikes.length > 0) this.removeCustomers("place");
+      this.simplifyFacts();
+      this.gatherCrowd();
+      if (this.best.customers.length + this.best.strikes.length <= MOST_ROUNDED) this.roundTimes();
+    }
+    return this.best;
+  }
+
+  /** Keeps the changes if the check still fails with them. */
+  private attempt(changes: Partial<Scenario>): boolean {
+    const candidate = { ...this.best, ...changes };
+    const key = JSON.stringify(candidate);
+    if (this.left <= 0 || candidate.customers.length === 0 || this.tried.has(key)) return false;
+    this.tried.add(key);
+    const { failures, cost, scenario } = playScenario(this.scene, candidate, this.meter, SHORT_TAIL);
+    this.left -= cost;
+    if (!failures?.[this.check]) return false;
+    this.best = scenario;
+    return true;
+  }
+
+  private removeCustomers(addressedBy: Scenario["addressedBy"]): void {
+    const all = this.best.customers;
+    minimize(all, (kept) => this.attempt({ customers: keepTimes(all, kept), addressedBy }));
+    const [first, ...others] = this.best.customers;
+    if (first!.gapMs > 0) this.attempt({ customers: [{ ...first!, gapMs: 0 }, ...others], addressedBy });
+  }
+
+  private simplifySetting(): void {
+    const plain = createPlainScenario(this.scene);
+    for (const field of ["midnight", "choiceSeed", "latencyMs"] as const)
+      if (this.best[field] !== plain[field]) this.attempt({ [field]: plain[field], addressedBy: "place" });
+    if (this.best.customers.some(({ id }, turn) => id !== nameInOrder(turn)))
+      this.changeCustomers((customer, turn) => ({ ...customer, id: nameInOrder(turn) }));
+  }
+
+  private simplifyFacts(): void {
+    const plain = createPlainScenario(this.scene);
+    if (this.scene.state) this.attempt({ picks: plain.picks });
+    if (this.changeCustomers((customer) => ({ ...customer, picks: plain.picks }))) return;
+    if (this.best.customers.length > MOST_ROUNDED) return;
+    for (const place of this.best.customers.keys())
+      this.changeCustomers((customer, turn) =>
+        turn === place ? { ...customer, picks: plain.picks } : customer,
+      );
+  }
+
+  /** One wave at an even pace is told in one sentence. */
+  private gatherCrowd(): void {
+    const { customers } = this.best;
+    const isGathered = (gapMs: number) =>
+      customers.slice(1).every((one) => one.wave === 0 && one.gapMs === gapMs);
+    const gather = (gapMs: number) =>
+      this.changeCustomers((customer, turn) => ({ ...customer, wave: 0, gapMs: turn === 0 ? 0 : gapMs }));
+    if (customers.length > MOST_INDIVIDUALS) CROWD_GAPS.some((gapMs) => isGathered(gapMs) || gather(gapMs));
+  }
+
+  private roundTimes(): void {
+    for (const [place, { gapMs }] of this.best.customers.entries())
+      listRounderTimes(gapMs).some((ms) =>
+        this.changeCustomers((customer, turn) => (turn === place ? { ...customer, gapMs: ms } : customer)),
+      );
+    for (const [place, strike] of this.best.strikes.entries()) {
+      const { loses, ...withoutLoss } = strike;
+      const shorter = listRounderTimes(strike.ms).filter((ms) => ms > 0);
+      const simpler = [...(loses ? [withoutLoss] : []), ...shorter.map((ms) => ({ ...strike, ms }))];
+      const { strikes } = this.best;
+      if (place < strikes.length) simpler.some((one) => this.attempt({ strikes: strikes.with(place, one) }));
+    }
+  }
+
+  private changeCustomers(change: (customer: Customer, turn: number) => Customer): boolean {
+    return this.attempt({ customers: this.best.customers.map(change), addressedBy: "place" });
+  }
+}
+
+/** The customers who remain come when they did before. */
+function keepTimes(all: readonly Customer[], kept: readonly Customer[]): Customer[] {
+  const remaining = new Set(kept);
+  const customers: Customer[] = [];
+  let gapMs = 0;
+  for (const customer of all) {
+    gapMs += customer.gapMs;
+    if (!remaining.has(customer)) continue;
+    customers.push({ ...customer, gapMs });
+    gapMs = 0;
+  }
+  return customers;
+}
+
+const ROUND_TIMES = [0, 10, 100, 1_000, 10_000, 60_000, 600_000];
+
+/** The shortest come first. */
+function listRounderTimes(ms: number): number[] {
+  const near = [Number((ms / 2).toPrecision(1)), Number(ms.toPrecision(1)), Number(ms.toPrecision(2))];
+  return [...new Set([...ROUND_TIMES, ...near])].filter((other) => other < ms && Number.isInteger(other));
+}
