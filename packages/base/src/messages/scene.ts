@@ -135,8 +135,8 @@ export const sceneMessages = {
 
     // The limits of generated scenarios. Recordings contain these keys.
     limitCustomers: {
-      one: "One customer comes, at any time of day.",
-      other: "Up to {count} customers come, alone or in crowds, and at any time of day.",
+      one: "One customer sends one request, at any time of day.",
+      other: "Up to {count} customers send one request each, alone or in crowds, and at any time of day.",
     },
     limitGap: "Up to {time} can pass between two of them.",
     eachMessageTakes: "A message takes {time}.",
@@ -145,9 +145,9 @@ export const sceneMessages = {
     betweenServices: "between the services",
     limitLoss: "Messages {link} can get lost.",
     limitDelay: "Messages {link} can be up to {time} late.",
-    limitPause: "A pause can stop {peers} for up to {time}.",
+    limitPause: "Pauses can stop {peers} for up to {time}.",
     limitCrash:
-      "A crash can stop {peers} for up to {time}. It erases all variables, and may lose calls that are on their way.",
+      "Crashes can stop {peers} for up to {time}. A service that crashes loses its variables, and perhaps the calls that it has begun.",
     limitPerCall: {
       one: "That happens at most once to a call, including its retries and their answers.",
       other: "That happens at most {count} times to a call, including its retries and their answers.",
@@ -162,7 +162,8 @@ export const sceneMessages = {
     },
     limitTotal: "All faults together last at most {time}.",
     limitPatience: "A customer gives up after {time}.",
-    limitLongerPatience: "A customer gives up after {time}, but waits for longer if a fault holds things up.",
+    limitLongerPatience:
+      "A customer gives up after {time}, except in a scenario with a delay, a pause or a crash.",
 
     // The story of a generated scenario
     beginsWith: "{actor} begins with {changes}.",

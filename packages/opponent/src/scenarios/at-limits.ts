@@ -10,7 +10,9 @@ import type { Scene } from "./stage.ts";
 type Extreme = {
   readonly everyMs?: number;
   readonly pick?: (turn: number) => Picks;
-  readonly target?: Target;
+  readonly targets?: readonly Target[];
+  /** The share of their messages that are struck. Default: all. */
+  readonly share?: number;
 };
 
 /** The picks that give each number its maximum, and each choice its last value. */
@@ -30,22 +32,45 @@ export function* generateAtLimits(
     { pick: (turn) => (turn < size - 1 ? picks : PLAIN_PICKS) },
     { pick: (turn) => (turn < size / 2 ? picks : PLAIN_PICKS) },
   ]);
-  const storms = knowledge.targets.map((target): Extreme => ({ target }));
+  const storms = knowledge.targets.flatMap((target): Extreme[] => [
+    { targets: [target] },
+    { targets: [target], share: 0.5 },
+  ]);
   const axes = [paces, crowds, storms].filter((axis) => axis.length > 0);
   const pairs = axes.flatMap((axis, place) =>
     axes.slice(place + 1).flatMap((other) => axis.flatMap((one) => other.map((two) => ({ ...one, ...two })))),
   );
-  const build = (extreme: Extreme) => buildScenario(extreme, size, { scene, knowledge, dice });
-  for (const extreme of [{}, ...dice.shuffle(axes.flat()), ...dice.shuffle(pairs)]) yield build(extreme);
+  const build = (extreme: Extreme) =>
+    buildScenario(extreme, size, { scene, dice, affordableMs: knowledge.drawAffordableMs(dice) });
+  // A budget may allow only a few large scenarios, and plain customers behind a demanding crowd reveal most.
+  const first: Extreme = { pick: (turn) => (turn < 0.75 * size ? MOST_PICKS : PLAIN_PICKS) };
+  for (const extreme of [first, ...dice.shuffle(axes.flat()), ...dice.shuffle(pairs)]) yield build(extreme);
   if (axes.length < 3) return;
   while (true) yield build(Object.assign({}, ...axes.map((axis) => dice.chooseFrom(axis))));
 }
 
-type Means = { readonly scene: Scene; readonly knowledge: Knowledge; readonly dice: Dice };
+/** Two customers meet each kind of fault at its full length, all faults of a link together, and a fault at the edge of each long time in the code. */
+export function* generateAtEdges(scene: Scene, knowledge: Knowledge, seed: number): Generator<Scenario> {
+  const dice = new Dice(seed, "scenarios at edges");
+  const size = Math.min(2, scene.limits.customers);
+  const build = (extreme: Extreme, affordableMs: number) =>
+    buildScenario(extreme, size, { scene, dice, affordableMs });
+  const lasting = knowledge.targets.filter(({ kind }) => kind !== "lose");
+  for (const [target] of Map.groupBy(lasting, ({ kind, node, link }) => `${kind} ${node ?? link}`).values())
+    yield build({ targets: [target!] }, Infinity);
+  for (const targets of Map.groupBy(knowledge.targets, ({ link }) => link).values())
+    if (targets.length > 1) yield build({ targets }, knowledge.drawAffordableMs(dice));
+  const times = knowledge.numbers.filter((ms) => ms >= 1_000 && ms <= scene.longestGapMs);
+  const earlyMs = Math.ceil(3 * scene.latencyMs[1]);
+  for (const ms of times.toReversed())
+    for (const target of dice.shuffle(knowledge.targets))
+      yield build({ everyMs: Math.max(0, Math.floor(ms) - earlyMs), targets: [target] }, size * ms);
+}
 
-function buildScenario(extreme: Extreme, size: number, { scene, knowledge, dice }: Means): Scenario {
-  const { everyMs = 0, pick = () => PLAIN_PICKS, target } = extreme;
-  const affordableMs = knowledge.drawAffordableMs(dice);
+type Means = { readonly scene: Scene; readonly dice: Dice; readonly affordableMs: number };
+
+function buildScenario(extreme: Extreme, size: number, { scene, dice, affordableMs }: Means): Scenario {
+  const { everyMs = 0, pick = () => PLAIN_PICKS, targets = [], share = 1 } = extreme;
   const gapMs = Math.min(everyMs, Math.max(1_000, Math.ceil(affordableMs / size)));
   const wave = Array.from({ length: size }, (_, turn) => ({
     gapMs: turn === 0 ? 0 : gapMs,
@@ -54,7 +79,7 @@ function buildScenario(extreme: Extreme, size: number, { scene, knowledge, dice 
   return {
     ...createPlainScenario(scene),
     customers: joinWaves([wave], drawNaming(dice)),
-    storms: target === undefined ? [] : [createStorm(target, scene, affordableMs)],
+    storms: targets.map((target) => ({ ...createStorm(target, scene, affordableMs), share })),
     picks: dice.choose(PLAIN_PICKS, MOST_PICKS),
     choiceSeed: 1 + dice.below(1_000_000_000),
   };

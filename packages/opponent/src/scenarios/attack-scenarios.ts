@@ -2,7 +2,7 @@
 import { counted } from "@lightcone/base";
 import type { Meter } from "@lightcone/simulation";
 import { UnseenRun } from "@lightcone/simulation/parts";
-import { generateAtLimits } from "./at-limits.ts";
+import { generateAtEdges, generateAtLimits } from "./at-limits.ts";
 import { generateByChance } from "./by-chance.ts";
 import { createPlainScenario } from "./customers.ts";
 import { Knowledge } from "./knowledge.ts";
@@ -81,8 +81,9 @@ function listSources(scene: Scene, knowledge: Knowledge, seed: number): Source[]
   });
   return [
     { scenarios: [createPlainScenario(scene)].values(), share: Infinity, spent: 0 },
-    { scenarios: generateByChance(scene, knowledge, seed), share: 0.65, spent: 0 },
-    atLimits(Math.min(customers, SMALL_CROWD), 0.1, 200),
+    { scenarios: generateByChance(scene, knowledge, seed), share: 0.6, spent: 0 },
+    { scenarios: generateAtEdges(scene, knowledge, seed), share: 0.1, spent: 200 },
+    atLimits(Math.min(customers, SMALL_CROWD), 0.15, 300),
     ...(customers > SMALL_CROWD ? [atLimits(customers, 0.25, 1_500)] : []),
   ];
 }
