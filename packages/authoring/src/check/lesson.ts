@@ -109,13 +109,11 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
 async function notesOnScene(scene: Scene, judged: readonly JudgedExercise[]): Promise<string[]> {
   const { context, exercise } = scene;
   if (context.quick && !context.again) return [];
+  const verdicts = judged.find(({ id }) => id === exercise.id)!;
   return [
-    ...noteExcusedChecks(
-      scene,
-      judged.find(({ id }) => id === exercise.id)!,
-    ),
+    ...noteExcusedChecks(scene, verdicts),
     ...(await notesOnEndlessTimers(scene)),
-    ...(await noteNeedlessCases(scene)),
+    ...(await noteNeedlessCases(scene, verdicts)),
   ];
 }
 

@@ -1,8 +1,9 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 import { courseWith } from "../../test/course-with.ts";
+import { receiptFor } from "../../test/receipt-for.ts";
 
 const lesson = (options: string) => `---
 title: The door
@@ -59,7 +60,7 @@ function doorCourse(options: string, files = {}) {
     const { status, printed } = await courseIn(folder, command);
     return `${status} ${printed.join("\n")}`;
   }
-  return { run, recording: join(folder, "a/recorded/exercises/visit.json") };
+  return { run, folder, recording: join(folder, "a/recorded/exercises/visit.json") };
 }
 
 test("long delays refute a wrong answer unasked, and spare the check that the solution breaks under them", async () => {
@@ -71,6 +72,19 @@ test("long delays refute a wrong answer unasked, and spare the check that the so
     baseline: { violates: [], breaksUnderLongDelays: ["check 2"] },
   });
   expect(await run("check")).toMatch(/^0 [^]*a long delay makes the solution of `visit` fail “Ann enters”/);
+});
+
+test("grade judges by the same baseline", async () => {
+  const { run, folder } = doorCourse(short);
+  mkdirSync(join(folder, "class"));
+  for (const [name, text] of Object.entries({ careful: answer(0, 1_400), careless })) {
+    const receipt = await receiptFor(folder, "a", text, "");
+    writeFileSync(join(folder, `class/${name}.json`), JSON.stringify(receipt));
+  }
+  await run("grade", "class", "--out", "answers.csv");
+  const rows = readFileSync(join(folder, "answers.csv"), "utf8");
+  expect(rows).toMatch(/careful.*passes/);
+  expect(rows).toMatch(/careless.*fails.*Ann is late/);
 });
 
 test("longestDelayMs only sets their limit", async () => {
