@@ -53,7 +53,7 @@ export type Urls = {
 };
 
 /** `lang` is present if Lightcone has written the text. */
-type RuleText = { readonly text: string; readonly lang?: string };
+type RuleText = { readonly text: string; readonly lang?: string | undefined };
 
 /** An exercise. Fields that end in `Html` come from the repository's own Markdown and code, so they are trusted. */
 export type ExerciseData = Pick<
