@@ -48,7 +48,7 @@ function placeholdersOf(key: string): string[] {
 }
 
 /** In English, these placeholders give a name such as "bank" an article. "Ann", "A" and "api1" take none. */
-const NOUNS = ["actor", "peer", "peers"];
+const NOUNS = ["actor", "sender", "peer", "peers"];
 const withArticle = (name: string) => (/^\p{Ll}\D*$/u.test(name) ? `the ${name}` : name);
 
 /** The text that is recorded beside a phrase. */

@@ -9,7 +9,7 @@ const COST_OF_PLAYS = 2;
 
 /** No search gets what another has left, so that the number of plays never changes the number of scenarios. */
 const SHARES = {
-  withScenarios: { plays: 0.35, longDelays: 0.05, otherSeeds: 0, scenarios: 0.6 },
+  withScenarios: { plays: 0.25, longDelays: 0.15, otherSeeds: 0, scenarios: 0.6 },
   without: { plays: 0.65, longDelays: 0.15, otherSeeds: 0.2, scenarios: 0 },
 };
 

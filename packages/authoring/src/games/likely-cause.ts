@@ -31,10 +31,10 @@ function causeIn(lesson: LessonIR, cell: LessonCell, run: Execution, problem: Pr
   const misplaced = refused && wrongReceiver(cell, run, refused);
   if (misplaced) return { ...problem, ...misplaced };
   if (stage !== "checks" && stage !== "solution" && stage !== "starter") return null;
-  const { goal, moves = [], checks = [] } = run.appearance!;
+  const { goal, moves = [], checks = [], hasScenarios } = run.appearance!;
   const atChecks = (message: string, hint: string, sentence?: string) =>
     placed(lesson, [cell], { at: sentence === undefined ? ["checks"] : ["checks", sentence], message, hint });
-  if (stage === "starter" && goal === undefined)
+  if (stage === "starter" && goal === undefined && !hasScenarios)
     return atChecks(
       `the scene \`${cell.id}\` has no \`goal\`, so the opponent makes no move`,
       "Give it a goal with moves or faults, or make the starter fail a check without a move.",

@@ -149,8 +149,9 @@ export const sceneMessages = {
     limitCrash:
       "Crashes can stop {peers} for up to {time}. A service that crashes loses its variables, and perhaps the calls that it has begun.",
     limitPerCall: {
-      one: "That happens at most once to a call, including its retries and their answers.",
-      other: "That happens at most {count} times to a call, including its retries and their answers.",
+      one: "That happens at most once to a call. Its retries, which have the same address and body, and their answers count too.",
+      other:
+        "That happens at most {count} times to a call. Its retries, which have the same address and body, and their answers count too.",
     },
     limitTimes: {
       one: "That happens at most once in all.",
@@ -163,7 +164,7 @@ export const sceneMessages = {
     limitTotal: "All faults together last at most {time}.",
     limitPatience: "A customer gives up after {time}.",
     limitLongerPatience:
-      "A customer gives up after {time}, except in a scenario with a delay, a pause or a crash.",
+      "A customer gives up after {time}, except in a scenario in which a fault holds up a message or a service.",
 
     // The story of a generated scenario
     beginsWith: "{actor} begins with {changes}.",
@@ -172,8 +173,8 @@ export const sceneMessages = {
     crowdSendsWithin: "From {time} on, {count} customers send requests such as “{request}” within {span}.",
     withFacts: "The opponent has chosen {changes}.",
     passesMidnight: "Midnight is a moment away.",
-    callTo: "the call “{request}” to {peer}",
-    answerOf: "the answer of {peer} to “{request}”",
+    callTo: "the call “{request}” from {sender} to {peer}",
+    answerOf: "the answer from {sender} to {peer} about “{request}”",
     messageLost: "At {time}, {message} gets lost.",
     messageLate: "At {time}, {message} is delayed by {span}.",
     crashesFor: "At {time}, {peer} crashes, and is down for {span}.",

@@ -136,8 +136,11 @@ export const examples: Notes = {
   "At 80 ms, the shop pauses for 1 second.": ["scene.pausesFor"],
   "The stock begins with lamps: 3.": ["scene.beginsWith"],
   "At 0 ms, Ann sends “POST /orders” to the shop.": ["scene.customerSends"],
-  "At 40 ms, the call “POST /charges” to the bank gets lost.": ["scene.messageLost", "scene.callTo"],
-  "At 80 ms, the answer of the bank to “POST /charges” is delayed by 1 second.": [
+  "At 40 ms, the call “POST /charges” from the shop to the bank gets lost.": [
+    "scene.messageLost",
+    "scene.callTo",
+  ],
+  "At 80 ms, the answer from the bank to the shop about “POST /charges” is delayed by 1 second.": [
     "scene.messageLate",
     "scene.answerOf",
   ],

@@ -2,7 +2,7 @@
 import { createPlainScenario, drawNaming, joinWaves } from "./customers.ts";
 import { Dice } from "./dice.ts";
 import type { Knowledge, Target } from "./knowledge.ts";
-import { type Any, PLAIN_PICKS } from "./picks.ts";
+import { listUnusualPicks, MOST_PICKS, PLAIN_PICKS } from "./picks.ts";
 import type { Picks, Scenario, Storm } from "./scenario.ts";
 import type { Scene } from "./stage.ts";
 
@@ -14,9 +14,6 @@ type Extreme = {
   /** The share of their messages that are struck. Default: all. */
   readonly share?: number;
 };
-
-/** The picks that give each number its maximum, and each choice its last value. */
-const MOST_PICKS = PLAIN_PICKS.map(() => 0.999);
 
 export function* generateAtLimits(
   scene: Scene,
@@ -90,24 +87,4 @@ function createStorm(target: Target, { limits }: Scene, affordableMs: number): S
   const upToMs = target.kind === "lose" ? 0 : limits[target.kind]!.upToMs;
   const ms = Math.min(upToMs, affordableMs, limits.totalMs ?? Infinity);
   return { ...target, after: 0, skip: 0, share: 1, times: Infinity, drawMs: () => ms };
-}
-
-/** The picks that change one fact of the plain request, and those that change all. */
-function listUnusualPicks({ request }: Scene): Picks[] {
-  const alternatives: number[][] = [];
-  const any: Any = {
-    of(first, ...others) {
-      alternatives.push(others.map((_, place) => (place + 1.5) / (others.length + 1)));
-      return first;
-    },
-    upTo() {
-      alternatives.push([0.999]);
-      return 0;
-    },
-  };
-  request({ id: "1", atMs: 0, any, earlier: [] });
-  const single = alternatives
-    .slice(0, PLAIN_PICKS.length)
-    .flatMap((picks, place) => picks.map((pick) => PLAIN_PICKS.with(place, pick)));
-  return alternatives.length > 1 ? [...single, MOST_PICKS] : single;
 }

@@ -7,6 +7,7 @@ import { generateByChance } from "./by-chance.ts";
 import { createPlainScenario } from "./customers.ts";
 import { Knowledge } from "./knowledge.ts";
 import { type Played, playScenario } from "./play.ts";
+import { generateRaces } from "./races.ts";
 import type { FaultKind, Scenario } from "./scenario.ts";
 import { type Scene, stageScenario } from "./stage.ts";
 
@@ -81,7 +82,8 @@ function listSources(scene: Scene, knowledge: Knowledge, seed: number): Source[]
   });
   return [
     { scenarios: [createPlainScenario(scene)].values(), share: Infinity, spent: 0 },
-    { scenarios: generateByChance(scene, knowledge, seed), share: 0.6, spent: 0 },
+    { scenarios: generateByChance(scene, knowledge, seed), share: 0.5, spent: 0 },
+    ...(customers > 1 ? [{ scenarios: generateRaces(scene, knowledge, seed), share: 0.25, spent: 200 }] : []),
     { scenarios: generateAtEdges(scene, knowledge, seed), share: 0.1, spent: 200 },
     atLimits(Math.min(customers, SMALL_CROWD), 0.15, 300),
     ...(customers > SMALL_CROWD ? [atLimits(customers, 0.25, 1_500)] : []),

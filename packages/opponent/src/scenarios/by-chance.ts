@@ -50,6 +50,7 @@ class Inventor {
       storms: this.inventStorms(troubled.length),
       picks: PLAIN_PICKS.map(() => dice.choose(0, dice.fraction(), dice.fraction())),
       latencyMs: dice.choose(leastMs, mostMs, leastMs + dice.below(mostMs - leastMs)),
+      ...(leastMs < mostMs && dice.chance(0.4) && { latencyMs: mostMs, latencySeed: seed }),
       midnight: dice.choose(null, dice.below(troubled.length)),
       // A seed that ends in .5 makes some of the first random numbers extreme.
       choiceSeed: dice.choose(seed, seed, dice.below(8) + 0.5),

@@ -32,6 +32,7 @@ export const createPlainScenario = ({ latencyMs }: Scene): Scenario => ({
   storms: [],
   picks: PLAIN_PICKS,
   latencyMs: latencyMs[1],
+  latencySeed: null,
   midnight: null,
   choiceSeed: 1,
 });

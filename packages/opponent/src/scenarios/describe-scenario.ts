@@ -40,7 +40,11 @@ function describeSetting(scene: Scene, { scenario, staged }: Played): Phrase[] {
     return changes === null ? [] : phrase("beginsWith", { actor, changes });
   });
   const [leastMs, mostMs] = scene.latencyMs;
-  const latency = phrase("eachMessageTakes", { time: describeTime(scenario.latencyMs) });
+  const time = describeTime(scenario.latencyMs);
+  const latency =
+    scenario.latencySeed === null
+      ? phrase("eachMessageTakes", { time })
+      : phrase("limitLatency", { least: describeTime(leastMs), most: time });
   return leastMs === mostMs ? states : [...states, latency];
 }
 
@@ -52,7 +56,7 @@ function listWaves(scene: Scene, { scenario, staged }: Played): Step[] {
   const lines = staged.requests.map((line, place) => ({ ...line, place }));
   return [...Map.groupBy(lines, ({ client }) => client).values()].map((members) => {
     const [changes] = members.flatMap(
-      ({ facts = {}, place }) => describeDifferences(facts, plain[place]!.facts) ?? [],
+      (line) => describeDifferences(listUnsentFacts(line), plain[line.place]!.facts) ?? [],
     );
     const hasMidnight = members.some(({ place }) => scenario.customers[place]!.number === scenario.midnight);
     const sentences = [
@@ -62,6 +66,13 @@ function listWaves(scene: Scene, { scenario, staged }: Played): Step[] {
     ];
     return { atMs: members[0]!.atMs, sentences };
   });
+}
+
+/** A text that the request contains needs no sentence of its own. */
+function listUnsentFacts({ facts = {}, operation }: ScriptLine): object {
+  const sent = JSON.stringify(operation);
+  const isSent = (value: unknown) => typeof value === "string" && value.length > 1 && sent.includes(value);
+  return Object.fromEntries(Object.entries(facts).filter(([, value]) => !isSent(value)));
 }
 
 function describeWave(members: readonly ScriptLine[]): Phrase {
@@ -80,7 +91,9 @@ function describeWave(members: readonly ScriptLine[]): Phrase {
 function describeDifferences(given: object, plain: object = {}): string | Phrase | null {
   const fields = Object.entries(given)
     .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(Reflect.get(plain, name)))
-    .map(([name, value]) => phrase("namedValue", { name, value: quote(JSON.stringify(value) ?? "") }));
+    .map(([name, value]) =>
+      phrase("namedValue", { name: name.replace(/^_/, ""), value: quote(JSON.stringify(value) ?? "") }),
+    );
   return fields.length === 0 ? null : inSeries(fields);
 }
 
@@ -99,7 +112,8 @@ function describeFault({ kind, node, ms, link, request, message, atMs }: Struck)
   const isCall = message.type === "Call";
   const struck = phrase(isCall ? "callTo" : "answerOf", {
     request: quote(request),
-    peer: isCall ? link.to : link.from,
+    sender: link.from,
+    peer: link.to,
   });
   return phrase(kind === "lose" ? "messageLost" : "messageLate", { ...values, message: struck });
 }

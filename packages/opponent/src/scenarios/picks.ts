@@ -3,11 +3,14 @@ import { Mistake } from "@lightcone/simulation";
 import type { Scenarios } from "@lightcone/simulation/parts";
 import type { Picks } from "./scenario.ts";
 
-export type Any = Parameters<Scenarios["request"]>[0]["any"];
+type Any = Parameters<Scenarios["request"]>[0]["any"];
 
 export const PICK_COUNT = 8;
 
 export const PLAIN_PICKS: Picks = Array.from({ length: PICK_COUNT }, () => 0);
+
+/** The picks that give each number its maximum, and each choice its last value. */
+export const MOST_PICKS: Picks = PLAIN_PICKS.map(() => 0.999);
 
 /** The share of the picks that give less than the limit. */
 const BELOW_LIMIT = 0.8;
@@ -34,4 +37,24 @@ export function createAny(picks: Picks): Any {
       throw new Mistake(`any.upTo got ${String(most)}: give a whole number, such as any.upTo(5_000).`);
     },
   };
+}
+
+/** The picks that change one fact of the plain request, and those that change all. */
+export function listUnusualPicks({ request }: Scenarios): Picks[] {
+  const alternatives: number[][] = [];
+  const any: Any = {
+    of(first, ...others) {
+      alternatives.push(others.map((_, place) => (place + 1.5) / (others.length + 1)));
+      return first;
+    },
+    upTo() {
+      alternatives.push([0.999]);
+      return 0;
+    },
+  };
+  request({ id: "1", atMs: 0, any, earlier: [] });
+  const single = alternatives
+    .slice(0, PLAIN_PICKS.length)
+    .flatMap((picks, place) => picks.map((pick) => PLAIN_PICKS.with(place, pick)));
+  return alternatives.length > 1 ? [...single, MOST_PICKS] : single;
 }

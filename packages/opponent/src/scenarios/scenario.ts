@@ -59,6 +59,8 @@ export type Scenario = {
   /** For the first states. */
   readonly picks: Picks;
   readonly latencyMs: number;
+  /** With a seed, each message takes its own time, up to `latencyMs`. */
+  readonly latencySeed: number | null;
   /** The number of the customer whose request arrives just before midnight. */
   readonly midnight: number | null;
   readonly choiceSeed: number;

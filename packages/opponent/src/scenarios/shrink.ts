@@ -76,7 +76,7 @@ class Shrinker {
 
   private simplifySetting(): void {
     const plain = createPlainScenario(this.scene);
-    for (const field of ["midnight", "choiceSeed", "latencyMs"] as const)
+    for (const field of ["midnight", "choiceSeed", "latencySeed", "latencyMs"] as const)
       if (this.best[field] !== plain[field]) this.attempt({ [field]: plain[field], addressedBy: "place" });
     if (this.best.customers.some(({ id }, turn) => id !== nameInOrder(turn)))
       this.changeCustomers((customer, turn) => ({ ...customer, id: nameInOrder(turn) }));

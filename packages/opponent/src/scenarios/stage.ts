@@ -6,6 +6,7 @@ import {
   type Run,
   type ScriptLine,
   type SimulateOptions,
+  uniform,
 } from "@lightcone/simulation";
 import {
   type AnyProtocol,
@@ -59,7 +60,7 @@ export function readScene(run: Run): Scene | undefined {
 
 export function stageScenario(scene: Scene, scenario: Scenario): Staged {
   const { protocol, options } = scene.run;
-  const { customers, latencyMs, choiceSeed, midnight } = scenario;
+  const { customers, latencyMs, latencySeed, choiceSeed, midnight } = scenario;
   const requests = listRequests(scene, customers);
   const states = drawStates(scene, scenario.picks);
   const surroundings = surroundingsOf(protocol);
@@ -67,6 +68,10 @@ export function stageScenario(scene: Scene, scenario: Scenario): Staged {
   const clockMs = midnightMs === undefined ? 0 : DAY_MS - (midnightMs + Math.ceil(latencyMs) + 1);
   // No code can answer in time while a fault holds everything up, so customers then wait for longer.
   const hasHoldups = [...scenario.strikes, ...scenario.storms].some(({ kind }) => kind !== "lose");
+  const latency =
+    latencySeed === null
+      ? constant({ ms: latencyMs })
+      : uniform({ betweenMs: [scene.latencyMs[0], latencyMs] });
   return {
     protocol: withSurroundings(protocol, {
       ...surroundings,
@@ -77,10 +82,11 @@ export function stageScenario(scene: Scene, scenario: Scenario): Staged {
       nodes: options.nodes,
       model: {
         ...options.model,
-        links: links({ ...options.model.links, latency: constant({ ms: latencyMs }) }),
+        links: links({ ...options.model.links, latency }),
       },
       requests,
       patienceMs: hasHoldups ? ENDLESS_PATIENCE_MS : scene.patienceMs,
+      seed: latencySeed ?? 1,
       choiceSeed,
       until: { events: Number.MAX_SAFE_INTEGER },
     },

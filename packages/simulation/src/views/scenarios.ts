@@ -54,7 +54,7 @@ export type Limits = {
   readonly customers: number;
   /** The longest time between two customers. Default: two hours. */
   readonly longestGapMs?: number;
-  /** The shortest and the longest time that the messages of a scenario take. Default: the scene's `latencyMs`. */
+  /** The shortest and the longest time that a message takes. Default: the scene's `latencyMs`. */
   readonly latencyMs?: readonly [number, number];
   readonly lose?: MessageLimits;
   /** `upToMs` says how late a message can be. */
