@@ -31,7 +31,9 @@ export function judgeScene(run: Run, meter: Meter): Judgment {
       ? findingOf(id, sentence, failure)
       : reportUnbrokenCheck(id, sentence, summarizeSearches(attacked, generated, settings));
     // The id replaces a missing reason only for matching. The page then offers feedback as a guess.
-    return finding.reason === id ? withOrigin({ ...finding, reason: null }, originOf(finding)) : finding;
+    const reason = finding.reason === id ? null : finding.reason;
+    const rule = generated && finding.account && { account: { ...finding.account, isRule: true as const } };
+    return withOrigin({ ...finding, reason, ...rule }, originOf(finding));
   });
   const judgment = judgmentOf(findings);
   if (!settings.isSolution) return judgment;

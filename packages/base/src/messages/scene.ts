@@ -126,9 +126,10 @@ export const sceneMessages = {
     nodesOnlyStart: "The nodes only start, and then nothing happens, so nothing has tested this check.",
 
     holdsInScenarios: {
-      one: "It withstands {count} generated scenario with {customers}.",
-      other: "It withstands {count} generated scenarios with up to {customers}.",
+      one: "The code withstands {count} generated scenario with {customers}.",
+      other: "The code withstands {count} generated scenarios with up to {customers}.",
     },
+    holdsInThisRun: "All checks hold in this run.",
     customerCount: { one: "{count} customer", other: "{count} customers" },
     scenariosCut:
       "Most generated scenarios were cut short, because the code keeps sending messages or setting timers. Let it wait longer between two attempts.",

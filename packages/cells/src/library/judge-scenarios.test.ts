@@ -97,8 +97,11 @@ describe("a right answer", () => {
 describe("a failure is a short story", () => {
   test("with one customer and one loss", () =>
     expect(tellFailure(judge(paying("order", { attempts: 1 })))).toMatch(
-      /^Ann pays nothing\..*At 0 ms, Ann sends “POST \/orders order-1” to the shop\. At 20 ms, the call .* to the bank gets lost\.\s*$/,
+      /^Ann pays nothing\..*At 0 ms, Ann sends “POST \/orders order-1” to the shop\. At 20 ms, the call .* from the shop to the bank gets lost\.\s*$/,
     ));
+
+  test("whose check a page quotes as a rule", () =>
+    expect(judge(paying("order", { attempts: 1 })).findings[1].account.isRule).toBe(true));
 
   test("with two customers at the same moment", () =>
     expect(tellFailure(judge(paying("Date.now()")))).toMatch(

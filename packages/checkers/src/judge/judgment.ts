@@ -37,6 +37,8 @@ export type Account = {
    * `fails`. If a refusal arrives after its value was read, it is the refusal. Missing if there is no run.
    */
   readonly event?: number;
+  /** Present if the task states this check as a rule. A page then quotes it, and shows the clues unfolded. @internal */
+  readonly isRule?: true;
   /** Present if something does not happen. The scene then ends at that event, but does not blame it. */
   readonly isStall?: true;
   /** The run around that event, unless `shows` has it. */

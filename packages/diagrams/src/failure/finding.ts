@@ -42,6 +42,7 @@ type Account = {
   readonly clues?: string;
   readonly phrased?: object;
   readonly event?: number;
+  readonly isRule?: true;
   readonly isStall?: true;
   readonly execution?: object;
   readonly checked?: object;
@@ -127,6 +128,7 @@ const accountOf = ({
   clues,
   phrased,
   event,
+  isRule,
   isStall,
   execution,
   checked,
@@ -138,6 +140,7 @@ const accountOf = ({
   ...(typeof clues === "string" && { clues }),
   ...(Array.isArray(phrased) && { phrased }),
   ...(Number.isInteger(event) && { event: event as number }),
+  ...(isRule === true && { isRule }),
   ...(isStall === true && { isStall }),
   ...(isObject(execution) && { execution }),
   ...(isObject(checked) && { checked }),

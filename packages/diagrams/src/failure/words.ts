@@ -22,7 +22,7 @@ type FailureWords = {
   readonly advice: MarkedText | null;
   /** They follow the scene, and may be empty. */
   readonly clues: string;
-  /** Whether the clues take the place of the advice. Otherwise they are folded. */
+  /** Whether the clues tell the story of a broken rule, or take the place of the advice. Otherwise they are folded. */
   readonly showsClues: boolean;
 };
 
@@ -44,11 +44,11 @@ export function failureWords(
     check: null,
     advice: null,
     clues: [hasAdvice && account.advice, account.clues].filter(Boolean).join(" "),
-    showsClues: false,
+    showsClues: account.isRule === true,
   };
   const name = { text: t("failingCheck", { check: isolated(check) }), mark: t.mark("failingCheck") };
   const isBare = writtenBy === "test" && text.length <= longestBareHeadline && !hasViolation(shows?.data);
-  const named = { ...words, check: isBare ? name : null };
+  const named = { ...words, check: isBare || (account.isRule && thrown === undefined) ? name : null };
   // The line that has thrown is the best advice.
   if (hasAdvice || thrown !== undefined) return named;
   if (account.advice !== undefined) return { ...named, advice: { text: account.advice, ...ownMark } };

@@ -122,7 +122,7 @@ export const examples: Notes = {
   "The search was complete for up to 2 moves. There are too many plays to try them all, so the opponent chose 400 of them at random.":
     ["scene.completeUpTo", "scene.chosenBySeeds"],
   "The opponent's moves: Crash A; Restart A.": ["scene.opponentMoves"],
-  "It withstands 900 generated scenarios with up to 200 customers.": [
+  "The code withstands 900 generated scenarios with up to 200 customers.": [
     "scene.holdsInScenarios",
     "scene.customerCount",
   ],

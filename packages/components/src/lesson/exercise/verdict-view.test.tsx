@@ -161,3 +161,13 @@ test.each(["name", "runtime"] as const)(
     expect(html).not.toMatch(/<details open|serve\(\)/);
   },
 );
+
+test("a pass says how many scenarios the answer has withstood", async () => {
+  const phrase = { key: "holdsInScenarios", count: 1_100, customers: { key: "customerCount", count: 200 } };
+  const findings = [{ id: "paid", check: "paid", passes: true, phrased: [{ text: "", phrase }] }];
+  const shown = { type: "judgment", data: { passes: true, verdict: "", signature: "", findings } };
+  const result = { ...failure(toTestId("pay"), {}), error: null, outputs: [{ kind: "shown", shown }] };
+  expect(textOf(await verdictOn(result))).toContain(
+    "withstands 1,100 generated scenarios with up to 200 customers.",
+  );
+});

@@ -31,6 +31,7 @@ import { SpokenVerdict } from "./spoken-verdict.tsx";
 import { useInView } from "./use-in-view.ts";
 import { useSlip } from "./use-slip.ts";
 import { usePossibleMistakes } from "./use-possible-mistakes.ts";
+import { Withstood } from "./withstood.tsx";
 import { Checklist, opensWithScene } from "../cell/checklist.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StatusText } from "../cell/status.tsx";
@@ -156,6 +157,7 @@ export function VerdictView({ exercise: given, test = toTestId(given.id), run, a
             {run.phase === "ended" && error === null && <StatusText {...headline} here={exercise.id} />}
           </p>
           {run.phase === "running" && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
+          {judgment?.passes && <Withstood findings={judgment.findings} />}
           {details}
         </>
       ) : (

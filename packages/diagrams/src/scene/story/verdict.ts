@@ -12,6 +12,9 @@ export function verdictOf(staging: Staging): Step["stress"] {
   const failure = checks.find((check) => check.failure)?.failure;
   if (failure !== undefined)
     return { text: inOneLanguage(() => `✗ ${checkWords(staging, failure.says)}`), tone: "bad" };
+  // Other runs may break them, so their names would promise too much.
+  if (staging.execution.appearance!.hasScenarios)
+    return { text: `✓ ${staging.t("holdsInThisRun")}`, tone: "good" };
   const sentences = checks.map(({ sentence }) => asSentence(sentence));
   return { text: `✓ ${readable(sentences.join(" "), 400)}`, tone: "good" };
 }
