@@ -48,7 +48,7 @@ const SHARES = {
 export function attackChecks(scene: Run, meter: Meter, settings: OpponentSettings = {}): ChecksAttack {
   const runs = [scene, ...casesOf(scene)];
   const { checks, scenarios } = scene.protocol.picture!;
-  const budget = divideBudget(scenarios?.limits, settings.effort ?? 1);
+  const budget = divideBudget(scenarios, settings.effort ?? 1);
   const ids = listChecks(checks!).map(({ id }) => id);
   const demands = new Demands(ids, settings);
   const search = new Search(runs, meter, budget, demands);

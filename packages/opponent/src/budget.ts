@@ -1,5 +1,6 @@
 /** Divides the one budget of a check among the searches. It counts events, so that every machine gives the same verdict. */
-import type { Limits } from "@lightcone/simulation/parts";
+import type { Scenarios } from "@lightcone/simulation/parts";
+import { listUnusualPicks } from "./scenarios/picks.ts";
 
 /** The most events of a check. */
 const BUDGET = 160_000;
@@ -22,8 +23,8 @@ export type Budget = Readonly<Record<keyof typeof SHARES.without, number>> & {
 };
 
 /** @param effort the share of the usual budget */
-export function divideBudget(limits: Limits | undefined, effort: number): Budget {
-  const shares = limits === undefined ? SHARES.without : SHARES.withScenarios;
+export function divideBudget(scenarios: Scenarios | undefined, effort: number): Budget {
+  const shares = scenarios === undefined ? SHARES.without : SHARES.withScenarios;
   const inPlays = BUDGET / COST_OF_PLAYS;
   return {
     // A shorter search might not reach each attack that the author has listed.
@@ -31,13 +32,14 @@ export function divideBudget(limits: Limits | undefined, effort: number): Budget
     // A longer search could find that the solution breaks another check, and so change the baseline.
     longDelays: inPlays * shares.longDelays * Math.min(1, effort),
     otherSeeds: inPlays * shares.otherSeeds * effort,
-    scenarios: BUDGET * shares.scenarios * effort * (limits ? measureVariety(limits) : 0),
+    scenarios: BUDGET * shares.scenarios * effort * (scenarios ? measureVariety(scenarios) : 0),
     afterFailure: { plays: inPlays * AFTER_FAILURE.plays, scenarios: BUDGET * AFTER_FAILURE.scenarios },
   };
 }
 
-/** Few customers and few faults allow few different scenarios. 30 customers with three faults get the whole share. */
-function measureVariety({ customers, lose, delay, pause, crash, faults = Infinity }: Limits): number {
+/** Few customers, faults and choices allow few different scenarios. 30 customers with three faults get the whole share. */
+function measureVariety(scenarios: Scenarios): number {
+  const { customers, lose, delay, pause, crash, faults = Infinity } = scenarios.limits;
   const perKind = [lose, delay, pause, crash].map((limit) => (limit ? (limit.times ?? Infinity) : 0));
   const mostFaults = Math.min(
     3,
@@ -45,5 +47,6 @@ function measureVariety({ customers, lose, delay, pause, crash, faults = Infinit
     perKind.reduce((sum, times) => sum + times),
   );
   const doublings = customers.toString(2).length;
-  return Math.min(1, (doublings * (1 + mostFaults)) / 20);
+  const choices = Math.min(2, listUnusualPicks(scenarios).length / 2);
+  return Math.min(1, (doublings * (1 + mostFaults + choices)) / 20);
 }

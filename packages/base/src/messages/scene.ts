@@ -148,7 +148,7 @@ export const sceneMessages = {
     limitDelay: "Messages {link} can be up to {time} late.",
     limitPause: "Pauses can stop {peers} for up to {time}.",
     limitCrash:
-      "Crashes can stop {peers} for up to {time}. A service that crashes loses its variables, and perhaps the calls that it has begun.",
+      "Crashes can stop {peers} for up to {time}. A service that crashes loses its variables, and perhaps its latest messages to other services.",
     limitPerCall: {
       one: "That happens at most once to a call. Its retries, which have the same address and body, and their answers count too.",
       other:

@@ -46,7 +46,7 @@ export function* generateAtLimits(
   while (true) yield build(Object.assign({}, ...axes.map((axis) => dice.chooseFrom(axis))));
 }
 
-/** Two customers meet each kind of fault at its full length, all faults of a link together, and a fault at the edge of each long time in the code. */
+/** Two customers meet each kind of fault at its full length, all faults between two services together, and a fault at the edge of each long time in the code. */
 export function* generateAtEdges(scene: Scene, knowledge: Knowledge, seed: number): Generator<Scenario> {
   const dice = new Dice(seed, "scenarios at edges");
   const size = Math.min(2, scene.limits.customers);
@@ -55,7 +55,7 @@ export function* generateAtEdges(scene: Scene, knowledge: Knowledge, seed: numbe
   const lasting = knowledge.targets.filter(({ kind }) => kind !== "lose");
   for (const [target] of Map.groupBy(lasting, ({ kind, node, link }) => `${kind} ${node ?? link}`).values())
     yield build({ targets: [target!] }, Infinity);
-  for (const targets of Map.groupBy(knowledge.targets, ({ link }) => link).values())
+  for (const targets of Map.groupBy(knowledge.targets, ({ link }) => link.split(" ").sort().join()).values())
     if (targets.length > 1) yield build({ targets }, knowledge.drawAffordableMs(dice));
   const times = knowledge.numbers.filter((ms) => ms >= 1_000 && ms <= scene.longestGapMs);
   const earlyMs = Math.ceil(3 * scene.latencyMs[1]);

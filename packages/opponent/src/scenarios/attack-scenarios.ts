@@ -7,6 +7,7 @@ import { generateByChance } from "./by-chance.ts";
 import { createPlainScenario } from "./customers.ts";
 import { Knowledge } from "./knowledge.ts";
 import { type Played, playScenario } from "./play.ts";
+import { listUnusualPicks } from "./picks.ts";
 import { generateRaces } from "./races.ts";
 import type { FaultKind, Scenario } from "./scenario.ts";
 import { type Scene, stageScenario } from "./stage.ts";
@@ -75,6 +76,8 @@ export function attackWithScenarios(scene: Scene, options: Options): ScenariosAt
 
 function listSources(scene: Scene, knowledge: Knowledge, seed: number): Source[] {
   const { customers } = scene.limits;
+  // Equal requests rarely race.
+  const racing = listUnusualPicks(scene).length > 1 ? 0.6 : 0.15;
   const atLimits = (size: number, share: number, spent: number) => ({
     scenarios: generateAtLimits(scene, knowledge, seed, size),
     share,
@@ -83,7 +86,9 @@ function listSources(scene: Scene, knowledge: Knowledge, seed: number): Source[]
   return [
     { scenarios: [createPlainScenario(scene)].values(), share: Infinity, spent: 0 },
     { scenarios: generateByChance(scene, knowledge, seed), share: 0.5, spent: 0 },
-    ...(customers > 1 ? [{ scenarios: generateRaces(scene, knowledge, seed), share: 0.25, spent: 200 }] : []),
+    ...(customers > 1
+      ? [{ scenarios: generateRaces(scene, knowledge, seed), share: racing, spent: 200 }]
+      : []),
     { scenarios: generateAtEdges(scene, knowledge, seed), share: 0.1, spent: 200 },
     atLimits(Math.min(customers, SMALL_CROWD), 0.15, 300),
     ...(customers > SMALL_CROWD ? [atLimits(customers, 0.25, 1_500)] : []),

@@ -49,6 +49,12 @@ export class Knowledge {
     return Math.max(1, Math.min(mostMs, ms));
   }
 
+  /** One of the longer times of the code, if it has any. */
+  drawLifetime(dice: Dice, mostMs: number): number {
+    const known = [...this.timers, ...this.numbers].filter((ms) => ms >= 500 && ms <= mostMs);
+    return dice.chooseFrom(known) ?? this.drawSpan(dice, mostMs);
+  }
+
   /** A count that is just larger than a number of the code; undefined if none is small enough. */
   drawCount(dice: Dice, most: number): number | undefined {
     const count = dice.chooseFrom(

@@ -34,7 +34,7 @@ export function answerCases([shown]: readonly Run[], _question: CasesQuestion, g
 function failsInScenarios(run: Run, seed: number, meter: Meter): boolean {
   const scene = readScene(run)!;
   const { failures } = attackWithScenarios(scene, {
-    effort: divideBudget(scene.limits, RELIABLE.effort).scenarios,
+    effort: divideBudget(scene, RELIABLE.effort).scenarios,
     effortAfterFailure: 0,
     isBroken: listChecks(run.protocol.picture!.checks!).map(() => false),
     numbers: meter.describeAnswer?.().numbers ?? [],

@@ -181,10 +181,10 @@ export class Saboteur implements Interceptor {
     this.add({ kind: "restart", node, on: { atMs: untilMs } }, { ...told, kind: "restart", timeMs: untilMs });
   }
 
-  /** A process that dies may never send a call that it has begun. */
+  /** A process that dies may never send a call or an answer that it has begun. */
   private loseWithCrash(sent: SentMessage): void {
     const { from, to, nth, atMs, message } = sent;
-    if (message.type === "Call")
+    if (message.type === "Call" || message.type === "Answer")
       this.add({ kind: "drop", from, to, nth, withCrash: true }, tellOfMessage("lose", sent, atMs));
   }
 

@@ -26,7 +26,7 @@ export type Blow = {
   readonly kind: FaultKind;
   readonly node?: string;
   readonly ms: number;
-  /** The calls that a crash takes along: the one that is sent, or also the others of that moment. */
+  /** The messages that a crash takes along: the one that is sent, or also the others of that moment. */
   readonly loses?: "call" | "all";
 };
 

@@ -1,12 +1,12 @@
 /** Turns a scenario into the protocol and the options of a run. */
 import {
   constant,
+  empirical,
   links,
   Mistake,
   type Run,
   type ScriptLine,
   type SimulateOptions,
-  uniform,
 } from "@lightcone/simulation";
 import {
   type AnyProtocol,
@@ -69,9 +69,7 @@ export function stageScenario(scene: Scene, scenario: Scenario): Staged {
   // No code can answer in time while a fault holds everything up, so customers then wait for longer.
   const hasHoldups = [...scenario.strikes, ...scenario.storms].some(({ kind }) => kind !== "lose");
   const latency =
-    latencySeed === null
-      ? constant({ ms: latencyMs })
-      : uniform({ betweenMs: [scene.latencyMs[0], latencyMs] });
+    latencySeed === null ? constant({ ms: latencyMs }) : mixLatencies(scene.latencyMs[0], latencyMs);
   return {
     protocol: withSurroundings(protocol, {
       ...surroundings,
@@ -93,6 +91,12 @@ export function stageScenario(scene: Scene, scenario: Scenario): Staged {
     requests,
     states,
   };
+}
+
+/** Most messages are quick, so that they overtake the slow ones. */
+function mixLatencies(leastMs: number, mostMs: number) {
+  const middleMs = Math.round((leastMs + mostMs) / 2);
+  return empirical({ samplesMs: [leastMs, leastMs, leastMs, leastMs, middleMs, mostMs] });
 }
 
 export function listRequests(scene: Scene, customers: readonly Customer[]): ScriptLine[] {

@@ -61,7 +61,7 @@ export type Limits = {
   readonly delay?: MessageLimits & { readonly upToMs: number };
   /** A paused node does nothing for up to `upToMs`, and its messages wait. */
   readonly pause?: NodeLimits;
-  /** A crashed node restarts within `upToMs`. It may lose its calls in flight. */
+  /** A crashed node restarts within `upToMs`. Its latest calls and answers may get lost. */
   readonly crash?: NodeLimits;
   /** The most faults of all kinds in one scenario. */
   readonly faults?: number;
