@@ -55,7 +55,9 @@ export function* generateAtEdges(scene: Scene, knowledge: Knowledge, seed: numbe
   const lasting = knowledge.targets.filter(({ kind }) => kind !== "lose");
   for (const [target] of Map.groupBy(lasting, ({ kind, node, link }) => `${kind} ${node ?? link}`).values())
     yield build({ targets: [target!] }, Infinity);
-  for (const targets of Map.groupBy(knowledge.targets, ({ link }) => link.split(" ").sort().join()).values())
+  const oneWay = Map.groupBy(knowledge.targets, ({ link }) => link);
+  const bothWays = Map.groupBy(knowledge.targets, ({ link }) => link.split(" ").sort().join());
+  for (const targets of [...oneWay.values(), ...bothWays.values()])
     if (targets.length > 1) yield build({ targets }, knowledge.drawAffordableMs(dice));
   const times = knowledge.numbers.filter((ms) => ms >= 1_000 && ms <= scene.longestGapMs);
   const earlyMs = Math.ceil(3 * scene.latencyMs[1]);
