@@ -152,7 +152,7 @@ describe("after a new recording", () => {
   });
 
   test("a newer version is neither read nor overwritten", async () => {
-    edit(recording("own"), '"version": 2', '"version": 3');
+    edit(recording("own"), '"version": 2', '"version": 4');
     for (const command of ["check", "record"])
       expect(await run(command)).toEqual(ends(1, "Upgrade Lightcone"));
   });

@@ -16,6 +16,8 @@ export type Baseline = {
   readonly breaksUnderLongDelays: readonly string[];
   /** The longest delay of a menu that it has faced. A longer one counts as a long delay. */
   readonly usualDelayMs: number;
+  /** The longest of the long delays under which it could be judged. A longer one counts for nothing. */
+  readonly longestDelayMs: number;
 };
 
 export type OpponentSettings = {

@@ -17,7 +17,12 @@ type Circumstances = {
 export class Demands {
   private readonly checks: readonly string[];
   private readonly settings: OpponentSettings;
-  private readonly seen = { violates: new Set<string>(), breaks: new Set<string>(), usualDelayMs: 0 };
+  private readonly seen = {
+    violates: new Set<string>(),
+    breaks: new Set<string>(),
+    usualDelayMs: 0,
+    longestDelayMs: 0,
+  };
 
   /** @param checks their ids. In a game without checks, the goal takes the place of the first. */
   constructor(checks: readonly string[] = ["goal"], settings: OpponentSettings = {}) {
@@ -32,11 +37,12 @@ export class Demands {
 
   /** What the plays so far have shown of the solution. */
   get baseline(): Baseline {
-    const { violates, breaks, usualDelayMs } = this.seen;
+    const { violates, breaks, usualDelayMs, longestDelayMs } = this.seen;
     return {
       violates: [...violates].sort(),
       breaksUnderLongDelays: [...breaks.difference(violates)].sort(),
       usualDelayMs,
+      longestDelayMs,
     };
   }
 
@@ -46,7 +52,11 @@ export class Demands {
     found: Counterexample | null,
     circumstances: Circumstances,
   ): Counterexample | null {
-    const isLong = circumstances.hasLongDelay || this.exceedsUsualDelay(position, circumstances.ownDelayMs);
+    const delayMs = findLongestDelay(position);
+    const isLong = circumstances.hasLongDelay || this.exceedsUsualDelay(delayMs, circumstances.ownDelayMs);
+    if (isLong && found?.kind !== "unjudged")
+      this.seen.longestDelayMs = Math.max(this.seen.longestDelayMs, delayMs);
+    if (isLong && delayMs > (this.settings.baseline?.longestDelayMs ?? Infinity)) return null;
     const [violated] = this.selectViolations(position, isLong);
     if (found === null && violated === undefined) return null;
     const broken = found === null ? [] : this.selectBrokenChecks(found, isLong, circumstances);
@@ -75,9 +85,7 @@ export class Demands {
   }
 
   /** The delay of a menu grows with the timers of the code, so it can be longer than any that the solution has faced. */
-  private exceedsUsualDelay({ turns }: Position, ownDelayMs: number): boolean {
-    const edits = movesIn(turns).flatMap((turn) => turn.edits);
-    const longestMs = Math.max(0, ...edits.map(({ edit }) => (edit.kind === "delay" ? edit.forMs : 0)));
+  private exceedsUsualDelay(longestMs: number, ownDelayMs: number): boolean {
     if (longestMs <= ownDelayMs) return false;
     this.seen.usualDelayMs = Math.max(this.seen.usualDelayMs, longestMs);
     return longestMs > (this.settings.baseline?.usualDelayMs ?? Infinity);
@@ -105,4 +113,9 @@ export class Demands {
   private noteBreaks(ids: readonly string[]): void {
     for (const id of ids) this.seen.breaks.add(id);
   }
+}
+
+function findLongestDelay({ turns }: Position): number {
+  const edits = movesIn(turns).flatMap((turn) => turn.edits);
+  return Math.max(0, ...edits.map(({ edit }) => (edit.kind === "delay" ? edit.forMs : 0)));
 }

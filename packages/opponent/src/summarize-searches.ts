@@ -20,7 +20,7 @@ export function summarizeSearches(
 ): Summary {
   const plays = summarizePlays(attacked);
   if (generated === undefined) return plays;
-  const { finished, customers, cut, struck, scene, failures } = generated;
+  const { finished, customers, cut, possible, scene, failures } = generated;
   // Without a request of its own, a scene is tested by its scenarios alone.
   const isIdle = attacked.survival.moves === 0 && attacked.runs.every(onlyStarts);
   if (!plays.isTested && !isIdle) return plays;
@@ -28,7 +28,7 @@ export function summarizeSearches(
   const hasFailed = [...failures, ...attacked.counterexamples].some(Boolean);
   // Another answer may rightly do without a link or a service, but then the solution shows that the limits fit.
   const unused =
-    isSolution && !hasFailed && FAULT_KINDS.find((kind) => scene.limits[kind] && !struck.has(kind));
+    isSolution && !hasFailed && FAULT_KINDS.find((kind) => scene.limits[kind] && !possible.has(kind));
   if (unused)
     return reportUntested(
       `No message of this code fits \`${unused}\` in the limits, so that fault never happens.`,

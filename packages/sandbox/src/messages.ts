@@ -224,6 +224,7 @@ const baseline = z.object({
   violates: z.array(z.string()),
   breaksUnderLongDelays: z.array(z.string()),
   usualDelayMs: z.number(),
+  longestDelayMs: z.number(),
 });
 
 const request = z.object({

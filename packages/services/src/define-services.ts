@@ -113,12 +113,14 @@ type Conventions = {
   /** Runs in the first event of each life of a node, after its service has been called. */
   readonly onStart?: (process: Process) => void;
   readonly patienceMs?: number;
+  /** The services that are tables of routes. */
+  readonly tables?: readonly string[];
 };
 
 export function protocolOf<Facts>(
   services: Readonly<Record<string, Service>>,
   options: ServiceOptions<Facts>,
-  { clients, onStart, patienceMs }: Conventions,
+  { clients, onStart, patienceMs, tables }: Conventions,
 ): ServiceProtocol<Facts> {
   const names = checkedNames(services);
   checkedOptions("defineServices", options, ["name", "entry", "crashes", "startDate", ...passedOn]);
@@ -127,6 +129,7 @@ export function protocolOf<Facts>(
   const surroundings = {
     ...readSurroundings({ crashes, startDate }, isLoaded),
     ...(patienceMs !== undefined && { patienceMs }),
+    ...(tables && { tables }),
   };
   if (!names.includes(entry))
     throw new Mistake(`defineServices({ entry }) is "${entry}": use one of ${names.join(", ")}.`);

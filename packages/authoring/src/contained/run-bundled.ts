@@ -27,6 +27,7 @@ const baseline = z
     violates: z.array(z.string()),
     breaksUnderLongDelays: z.array(z.string()),
     usualDelayMs: z.number(),
+    longestDelayMs: z.number(),
   })
   .optional();
 const schema = z.union([

@@ -195,6 +195,17 @@ describe("the limits", () => {
   );
 });
 
+test("a customer can repeat an earlier request", () => {
+  const repeating = "request: ({ id, any, earlier }) => any.of(orders(id, 1), ...earlier.slice(-1))";
+  const judgment = judge(paying("crypto.randomUUID()"), shop({ more: repeating }));
+  expect(tellFailure(judgment)).toMatch(/pays twice.*Ann sends “(.*?)”.*Bea sends “\1”/);
+});
+
+test("the first state of something that is no table is refused", () =>
+  expect(evaluate(paying(), shop({ more: "state: () => ({ bnak: {} })" })).error.message).toMatch(
+    /"bnak".*tables/,
+  ));
+
 describe("a search that proves nothing does not pass", () => {
   test("if its scenarios are cut short", () => {
     const chatter = `async function pay(order) {

@@ -30,7 +30,12 @@ const content = z.union([
     wrong: z.record(z.string(), z.string()),
     test: z.object({ code: z.string(), wordings: z.array(z.string()) }).optional(),
     baseline: z
-      .object({ violates: texts, breaksUnderLongDelays: texts, usualDelayMs: z.number() })
+      .object({
+        violates: texts,
+        breaksUnderLongDelays: texts,
+        usualDelayMs: z.number(),
+        longestDelayMs: z.number(),
+      })
       .optional(),
     rules: z.object({ limits: z.array(z.array(sentence)), checks: texts }).optional(),
   }),

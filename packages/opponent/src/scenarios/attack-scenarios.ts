@@ -20,7 +20,8 @@ export type ScenariosAttack = {
   readonly customers: number;
   /** The number of scenarios that were cut short. */
   readonly cut: number;
-  readonly struck: ReadonlySet<FaultKind>;
+  /** The kinds of fault that some message of the code allows. */
+  readonly possible: ReadonlySet<FaultKind>;
 };
 
 type Options = {
@@ -43,7 +44,7 @@ type Source = { readonly scenarios: Iterator<Scenario>; readonly share: number; 
 export function attackWithScenarios(scene: Scene, options: Options): ScenariosAttack {
   const { effort, effortAfterFailure, isBroken, seed = 1 } = options;
   const failures: (Played | undefined)[] = isBroken.map(() => undefined);
-  const result = { failures, finished: 0, customers: 0, cut: 0, struck: new Set<FaultKind>() };
+  const result = { failures, finished: 0, customers: 0, cut: 0 };
   let status = "";
   const meter: Meter = { spend: () => options.meter.spend(0, status) };
   const knowledge = new Knowledge(scene, options.numbers, measurePace(scene));
@@ -67,11 +68,10 @@ export function attackWithScenarios(scene: Scene, options: Options): ScenariosAt
     }
     result.finished++;
     result.customers = Math.max(result.customers, played.scenario.customers.length);
-    for (const { kind } of played.scenario.strikes) result.struck.add(kind);
     for (const [check, failure] of played.failures.entries()) if (failure) failures[check] ??= played;
     if (played.failures.some(Boolean)) left = Math.min(left, effortAfterFailure);
   }
-  return result;
+  return { ...result, possible: new Set(knowledge.targets.map(({ kind }) => kind)) };
 }
 
 function listSources(scene: Scene, knowledge: Knowledge, seed: number): Source[] {

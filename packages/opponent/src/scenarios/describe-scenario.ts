@@ -54,7 +54,7 @@ function listWaves(scene: Scene, { scenario, staged }: Played): Step[] {
     scenario.customers.map((customer) => ({ ...customer, picks: PLAIN_PICKS })),
   );
   const lines = staged.requests.map((line, place) => ({ ...line, place }));
-  return [...Map.groupBy(lines, ({ client }) => client).values()].map((members) => {
+  return [...Map.groupBy(lines, ({ client }) => client.split(" ")[0]).values()].map((members) => {
     const [changes] = members.flatMap(
       (line) => describeDifferences(listUnsentFacts(line), plain[line.place]!.facts) ?? [],
     );

@@ -5,7 +5,7 @@ import type { Picks } from "./scenario.ts";
 
 type Any = Parameters<Scenarios["request"]>[0]["any"];
 
-export const PICK_COUNT = 8;
+const PICK_COUNT = 8;
 
 export const PLAIN_PICKS: Picks = Array.from({ length: PICK_COUNT }, () => 0);
 
@@ -28,7 +28,8 @@ export function createAny(picks: Picks): Any {
   let count = 0;
   function takePick(): number {
     const round = Math.floor(count / PICK_COUNT);
-    return (picks[count++ % PICK_COUNT]! * (1 + 7_919 * round)) % 1;
+    const pick = picks[count++ % PICK_COUNT]!;
+    return pick === MOST_PICKS[0] ? pick : (pick * (1 + 7_919 * round)) % 1;
   }
   return {
     of: (...values) => values[Math.floor(takePick() * values.length)]!,
@@ -52,7 +53,9 @@ export function listUnusualPicks({ request }: Scenarios): Picks[] {
       return 0;
     },
   };
-  request({ id: "1", atMs: 0, any, earlier: [] });
+  // Some choices exist only for a later customer.
+  const first = request({ id: "1", atMs: 0, any: createAny(PLAIN_PICKS), earlier: [] });
+  request({ id: "2", atMs: 0, any, earlier: [{ at: "", facts: {}, ...first, atMs: 0 }] });
   const single = alternatives
     .slice(0, PLAIN_PICKS.length)
     .flatMap((picks, place) => picks.map((pick) => PLAIN_PICKS.with(place, pick)));

@@ -33,8 +33,8 @@ const STRIDE = 16;
 /** After the last answer and the last fault, a run goes on for this many events, because harm may come late. */
 const TAIL = { events: 30, perCustomer: 6 };
 
-/** A check may fail only because work is unfinished, so a failure is believed after this many further events. */
-export const LONGEST_TAIL = 3_000;
+/** A check may fail only because work is unfinished, so a failure is believed after this many further events, and more for a crowd. */
+const LONGEST_TAIL = 3_000;
 
 /** A run is cut short if it needs more events than this before its last answer. */
 const LONGEST_RUN = { events: 6_000, perCustomer: 60 };
@@ -52,7 +52,7 @@ export function playScenario(
   scene: Scene,
   given: Scenario,
   meter: Meter,
-  longestTail = LONGEST_TAIL,
+  longestTail = LONGEST_TAIL + LONGEST_RUN.perCustomer * given.customers.length,
 ): Played {
   const playing = new Playing(scene, given, meter);
   const { staged, saboteur, run } = playing;
@@ -115,7 +115,7 @@ class Playing {
     const mostWork = LONGEST_RUN.events + LONGEST_RUN.perCustomer * this.staged.requests.length;
     while (this.goesOn && this.work - this.lastBusy.work < tail) {
       if (this.lastBusy.work > mostWork) return { failures: null, untilMs: run.nowMs };
-      this.advance(saboteur.calmMs + LONGEST_WAIT_MS);
+      this.advance();
     }
     // A run with a trace can end only between two times.
     const untilMs = run.nowMs;
@@ -126,8 +126,11 @@ class Playing {
     return this.judgeAfter(tail);
   }
 
-  private advance(untilMs: number): void {
-    this.goesOn = this.run.advance(STRIDE, untilMs);
+  private advance(): void {
+    const { run, saboteur } = this;
+    const { calmMs } = saboteur;
+    const mayGoOn = run.advance(STRIDE, calmMs + LONGEST_WAIT_MS);
+    this.goesOn = mayGoOn || (saboteur.calmMs > calmMs && run.exception === null);
     this.meter.spend(0);
     this.noteWork();
   }
@@ -135,7 +138,8 @@ class Playing {
   private noteWork(): void {
     const { run, saboteur, staged, scene } = this;
     const isWaiting = run.history.length < 2 * staged.requests.length;
-    const isBusy = run.nowMs <= saboteur.calmMs + (isWaiting ? scene.patienceMs : 0);
+    // After an outage, a pause that doubles can last as long again.
+    const isBusy = run.nowMs <= saboteur.calmMs + (isWaiting ? scene.patienceMs + saboteur.totalMs : 0);
     if (isBusy || saboteur.faults.length > this.lastBusy.faults)
       this.lastBusy = { work: this.work, faults: saboteur.faults.length };
   }

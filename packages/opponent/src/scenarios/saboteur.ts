@@ -22,6 +22,9 @@ export type Struck = Strike & Pick<Sighting, "link" | "request" | "atMs" | "mess
 
 type Fields = Partial<Record<"id" | "request" | "body", string>> & { readonly type: string };
 
+const isSuccess = (message: SentMessage["message"]): boolean =>
+  message.type === "Answer" && Number(Reflect.get(message, "status")) < 400;
+
 export const nameLink = ({ from, to }: Link): string => `${from} ${to}`;
 
 /** Whether the limits let this blow follow from a message on this link. */
@@ -40,6 +43,8 @@ export class Saboteur implements Interceptor {
   readonly timers = new Set<number>();
   /** When the last request is sent, and the last fault so far ends. */
   calmMs: number;
+  /** The length of all faults together. */
+  totalMs = 0;
   private readonly scene: Scene;
   private readonly scenario: Scenario;
   private readonly planned: ReadonlyMap<string, Strike>;
@@ -48,11 +53,10 @@ export class Saboteur implements Interceptor {
   private readonly calls = new Map<string, Pick<Sighting, "call" | "request">>();
   private readonly counts = new Map<string, number>();
   private readonly byKind: Record<FaultKind, number> = { lose: 0, delay: 0, pause: 0, crash: 0 };
-  /** For each call, its losses and delays, and whether its latest message is an answer that has been spared. */
+  /** For each call, its losses and delays, and whether its latest message is a success that has been spared. */
   private readonly byCall = new Map<string, { lose: number; delay: number; isAnswered: boolean }>();
   private readonly busyUntil = new Map<string, number>();
   private readonly losingAllAt = new Map<string, number>();
-  private totalMs = 0;
   private sentRequests = 0;
   private openRequests = 0;
 
@@ -78,7 +82,7 @@ export class Saboteur implements Interceptor {
       this.admit(this.planned.get(address[this.scenario.addressedBy]), sighting, address);
     else this.rage(sighting, address);
     const tally = this.byCall.get(sighting.call);
-    if (tally) tally.isAnswered = sent.message.type === "Answer" && this.faults.length === known;
+    if (tally) tally.isAnswered = isSuccess(sent.message) && this.faults.length === known;
     return this.faults.slice(known);
   }
 

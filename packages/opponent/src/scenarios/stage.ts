@@ -100,43 +100,47 @@ function mixLatencies(leastMs: number, mostMs: number) {
 }
 
 export function listRequests(scene: Scene, customers: readonly Customer[]): ScriptLine[] {
-  const names = nameCustomers(customers, scene.run.nodes);
-  const requests: (ScriptLine & Required<GeneratedRequest>)[] = [];
+  const earlier: (Required<GeneratedRequest> & { readonly atMs: number })[] = [];
   let atMs = 0;
-  for (const [place, { id, gapMs, picks }] of customers.entries()) {
+  for (const { id, gapMs, picks } of customers) {
     atMs += Math.min(gapMs, scene.longestGapMs);
-    const request = readRequest(scene.request({ id, atMs, any: createAny(picks), earlier: requests }), scene);
-    requests.push({ ...names[place]!, ...request, atMs });
+    earlier.push({
+      ...readRequest(scene.request({ id, atMs, any: createAny(picks), earlier }), scene),
+      atMs,
+    });
   }
-  return requests;
+  return nameCustomers(customers, scene.run).map((name, place) => ({ ...name, ...earlier[place]! }));
 }
 
 function readRequest(given: GeneratedRequest, { run }: Scene): Required<GeneratedRequest> {
   if (!isRecord(given as unknown) || given.operation === undefined)
     throw new Mistake('scenarios.request must return an object such as { operation: "POST /orders lamp" }.');
-  checkedOptions("The result of scenarios.request", given, ["operation", "at", "facts"]);
+  checkedOptions("The result of scenarios.request", given, ["operation", "at", "facts", "atMs"]); // an earlier request has a time
   const { operation, at = run.nodes[0]!, facts = {} } = given;
   return { operation, at, facts };
 }
 
 export function drawStates({ state, run }: Scene, picks: Picks): Staged["states"] {
+  const { tables = [] } = surroundingsOf(run.protocol);
   const states = state?.({ any: createAny(picks) }) ?? {};
   for (const [name, fields] of Object.entries(states))
-    if (!run.nodes.includes(name) || !isRecord(fields))
+    if (!tables.includes(name) || !isRecord(fields))
       throw new Mistake(
-        `scenarios.state returns "${name}", but must return fields by the names of services, as in { ${run.nodes.at(-1)}: { count: 5 } }.`,
+        `scenarios.state returns "${name}", but must return fields by the names of services that are tables of routes, as in { ${tables.at(-1) ?? "bank"}: { count: 5 } }.`,
       );
   return states;
 }
 
-function nameCustomers(customers: readonly Customer[], nodes: readonly string[]) {
+function nameCustomers(customers: readonly Customer[], { nodes, options }: Run) {
+  // With one client, a crowd would share the bandwidth of one link.
+  const mayMerge = !options.model.links.bandwidth;
   const free = NAMES.filter((name) => !nodes.includes(name));
   const waves = Map.groupBy(customers, ({ wave }) => wave).values();
   return [...waves].flatMap((members): Pick<ScriptLine, "client" | "customer">[] => {
     if (members.length <= MOST_INDIVIDUALS) return members.map(() => ({ client: free.shift()! }));
     const name = free.shift()!;
     return members.map((_, turn) => ({
-      client: `${name} 1–${members.length}`,
+      client: mayMerge ? `${name} 1–${members.length}` : `${name} ${turn + 1}`,
       customer: `${name} ${turn + 1}`,
     }));
   });

@@ -112,7 +112,12 @@ export function simulateServices(
   const protocol = protocolOf(
     started,
     { ...look, startDate: "2025-01-15" },
-    { clients: sceneClients, onStart: markRepeats, patienceMs },
+    {
+      clients: sceneClients,
+      onStart: markRepeats,
+      patienceMs,
+      tables: nodes.filter((name) => typeof services[name] !== "function"),
+    },
   );
   const bandwidth = bytesPerMs === undefined ? {} : { bandwidth: { bytesPerMs, queueBytes: 1e9 } };
   const model = systemModel({

@@ -5,7 +5,7 @@ import type { AnyProtocol, NodeId, Tagged } from "../protocol/protocol.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import type { Fields } from "../views/caption-event.ts";
 import type { RunException } from "./exception.ts";
-import { type ReadOptions, readOptions, type SimulateOptions } from "./options.ts";
+import { readOptions, type SimulateOptions } from "./options.ts";
 import { withoutPrints } from "./printing.ts";
 import { Simulation } from "./simulation.ts";
 
@@ -38,10 +38,6 @@ export class UnseenRun {
   advance(events: number, untilMs: number): boolean {
     const { simulation } = this;
     return withoutPrints(() => simulation.run(simulation.events + events, microseconds(untilMs)));
-  }
-
-  get options(): ReadOptions {
-    return this.simulation.world.options;
   }
 
   get events(): number {

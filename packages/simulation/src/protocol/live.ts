@@ -1,6 +1,6 @@
 /** Protocols whose handlers drive running programs, as services do. Their states are only reports, so no tool may go back to one. */
 import { isRecord } from "../values/is-record.ts";
-import type { AnyProtocol } from "./protocol.ts";
+import type { AnyProtocol, NodeId } from "./protocol.ts";
 
 const live = Symbol.for("lightcone.live");
 
@@ -10,6 +10,8 @@ export type Surroundings = {
   readonly epochMs: number;
   /** How long the clients wait. Only a run of `simulateServices` has it. */
   readonly patienceMs?: number;
+  /** The services whose first state a scenario can replace. */
+  readonly tables?: readonly NodeId[];
   /** Fields that replace those of the first states of tables, by node. */
   readonly states?: Readonly<Record<string, object>>;
   /** The surroundings that `testService` uses instead. */

@@ -1,4 +1,4 @@
-/** @like wrong-growing-pauses */
+/** @like wrong-stuck-flag */
 let hasRecovered = false;
 
 async function placeOrder(order: string) {
