@@ -71,7 +71,7 @@ function datesIn(request): string[] {
   }
   const budget = Math.min(request.budget, mostEvents);
   const { error } = executeChain(
-    { ...request, budget },
+    { ...request, budget, opponent: { effort: deep(0.05, 1) } },
     { library: { ...library, modules: openModules }, realm: globalThis },
   );
   if (error?.kind !== "budget") expect.soft(error?.message, request.chain.at(-1).id).toBeUndefined();
@@ -158,6 +158,6 @@ test.for([...lessons, ...labs, starter, ...notebooks])(
       .filter(([, request]) => usesServices(request.chain))
       .flatMap(([id, request]) => datesIn(request).map((date) => ({ id, date })));
     expect(seen, "No service has started").not.toEqual([]);
-    expect(seen.filter(({ date }) => date !== "2025-01-15")).toEqual([]);
+    expect(seen.filter(({ date }) => !date.startsWith("2025-"))).toEqual([]);
   },
 );

@@ -1,9 +1,9 @@
 /** What the opponent learns from the solution of an exercise, and what it is told about each answer. It is plain data. */
 import type { Phrase } from "./phrases.ts";
 
-/** What a task shows of a scene with scenarios. */
+/** What a task shows of its scene. */
 export type TaskRules = {
-  /** One entry for each item of a list. A text is the author's. */
+  /** One entry for each item of a list; none without scenarios. A text is the author's. */
   readonly limits: readonly (readonly (string | Phrase)[])[];
   readonly checks: readonly string[];
 };

@@ -32,14 +32,14 @@ export function judgeScene(run: Run, meter: Meter): Judgment {
       : reportUnbrokenCheck(id, sentence, summarizeSearches(attacked, generated, settings));
     // The id replaces a missing reason only for matching. The page then offers feedback as a guess.
     const reason = finding.reason === id ? null : finding.reason;
-    const rule = generated && finding.account && { account: { ...finding.account, isRule: true as const } };
+    const rule = finding.account && { account: { ...finding.account, isRule: true as const } };
     return withOrigin({ ...finding, reason, ...rule }, originOf(finding));
   });
   const judgment = judgmentOf(findings);
   if (!settings.isSolution) return judgment;
   const checks = findings.map(({ check }) => check);
-  const rules = generated && { limits: describeLimits(generated.scene), checks };
-  return { ...judgment, baseline: attacked.baseline, ...(rules && { rules }) };
+  const limits = generated ? describeLimits(generated.scene) : [];
+  return { ...judgment, baseline: attacked.baseline, rules: { limits, checks } };
 }
 
 /** Undefined if the scene has no scenarios, or if its own run is stuck. */

@@ -47,7 +47,7 @@ export function noteExcusedChecks({ exercise, outputs }: Scene, { baseline }: Ju
 /** A case is needless if it refutes stored wrong answers, and all of them also fail without any case. */
 export async function noteNeedlessCases(scene: Scene, { rules }: JudgedExercise): Promise<string[]> {
   const { exercise } = scene;
-  if (rules === undefined || !/\bcases\b/.test(exercise.test.text)) return [];
+  if (!rules?.limits.length || !/\bcases\b/.test(exercise.test.text)) return [];
   const question: CasesQuestion = { kind: "cases" };
   const trials: CasesTrial[] = [];
   for (const answer of [exercise.start, ...exercise.wrong]) {

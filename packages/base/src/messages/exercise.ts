@@ -15,7 +15,7 @@ export const exerciseMessages = {
     restore: "Restore the code that passed",
     rules: "The exact rules",
     beforeLimits: "An opponent tests your code in many scenarios, within these limits:",
-    beforeChecks: "In every scenario, these checks must hold:",
+    beforeChecks: "Your code must always keep these checks:",
     check: "Check",
     notChecked: "Press Check to see here which checks your code passes.",
     why: "Why the solution works",

@@ -73,7 +73,7 @@ export type ExerciseData = Pick<
   readonly test: string;
   /** The id of the cell that runs the current answer, and whose checks judge it. */
   readonly scene?: string;
-  /** If that scene has scenarios: the sentences of its limits and its checks. */
+  /** The sentences of that scene's limits and checks. */
   readonly rules?: { readonly limits: readonly RuleText[]; readonly checks: readonly string[] };
   /** The hashes of the test in other wordings. An answer that passed one of them has passed this test. */
   readonly testWordings?: readonly string[];

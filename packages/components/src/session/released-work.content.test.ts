@@ -49,7 +49,7 @@ async function openWithStoredRows(slug: string) {
   }));
   const page = openLesson({ ...lesson, questions: [], exercises }, browser);
   onTestFinished(page.close);
-  await page.calm();
+  await page.rest(); // if its test has changed, an answer is checked again
   return page.state();
 }
 

@@ -2,20 +2,24 @@ import { exerciseMessages } from "@lightcone/base";
 import type { ExerciseData } from "../../session/lesson.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
-/** The exact rules of a task whose scene has generated scenarios. */
+/** The exact rules of a task that names a scene. */
 export function Rules({ limits, checks }: NonNullable<ExerciseData["rules"]>) {
   const t = useMessages(exerciseMessages);
   return (
     <details className="lc-rules">
       <summary>{t.node("rules")}</summary>
-      <p>{t.node("beforeLimits")}</p>
-      <ul>
-        {limits.map(({ text, lang }) => (
-          <li key={text} lang={lang}>
-            {text}
-          </li>
-        ))}
-      </ul>
+      {limits.length > 0 && (
+        <>
+          <p>{t.node("beforeLimits")}</p>
+          <ul>
+            {limits.map(({ text, lang }) => (
+              <li key={text} lang={lang}>
+                {text}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
       <p>{t.node("beforeChecks")}</p>
       <ul>
         {checks.map((check) => (
