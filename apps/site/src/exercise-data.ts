@@ -9,6 +9,7 @@ import {
   type Translator,
   type TaskRules,
 } from "@lightcone/base";
+import { listPresumedCode } from "@lightcone/cells/exercises";
 import type { ExerciseData, QuestionData } from "@lightcone/components";
 import {
   type LessonExercise,
@@ -105,9 +106,12 @@ export async function exerciseData(
     }),
     ...(assignments.length > 0 && { assignments }),
     hintsHtml: hints.map(html),
-    wrong: wrong.flatMap(({ name, feedback }) => {
+    wrong: wrong.flatMap(({ name, feedback, text }) => {
       const reason = recorded?.wrong?.[name];
-      return reason === undefined ? [] : [{ reason, feedbackHtml: html(feedback) }];
+      const presumes = listPresumedCode(feedback, text, exercise.solution.text);
+      return reason === undefined
+        ? []
+        : [{ reason, feedbackHtml: html(feedback), ...(presumes.length > 0 && { presumes }) }];
     }),
   };
 }

@@ -89,7 +89,12 @@ export type ExerciseData = Pick<
   readonly href?: string;
   readonly hintsHtml: readonly string[];
   /** Feedback on known reasons for failure, which are written as `listReasons` returns them. */
-  readonly wrong: readonly { readonly reason: string; readonly feedbackHtml: string }[];
+  readonly wrong: readonly {
+    readonly reason: string;
+    readonly feedbackHtml: string;
+    /** The pieces of code without which the feedback does not fit an answer. */
+    readonly presumes?: readonly string[];
+  }[];
 };
 
 export type QuestionData = Pick<LessonQuestion, "id" | "kind" | "cell" | "range" | "shuffledOrder"> & {

@@ -1,4 +1,7 @@
 /** The saved work, links, notebook and receipt of a reader of release 1.5.0. Some of the code imports `@lightcone/…`. */
+import { createAnswerRequest } from "@lightcone/cells";
+import { opponentModule } from "@lightcone/cells/module-names";
+import { exerciseTest, piecesOf } from "@lightcone/mdx";
 import { library } from "@lightcone/cells/library";
 import { openCourse, recordingsFolder } from "@lightcone/mdx/load";
 import { decodeLink } from "@lightcone/mdx/notebook";
@@ -49,7 +52,7 @@ async function openWithStoredRows(slug: string) {
   }));
   const page = openLesson({ ...lesson, questions: [], exercises }, browser);
   onTestFinished(page.close);
-  await page.rest(); // if its test has changed, an answer is checked again
+  await page.calm();
   return page.state();
 }
 
@@ -65,13 +68,29 @@ test("the exported file opens whole, and only its imports change", () => {
 });
 
 test.each([
-  ["fallacies", "checkout"],
   ["method", "sell-once"],
   ["safety-and-liveness", "vote-once"],
 ])("the exercise %s/%s stays solved, with its answer", async (slug, id) => {
   const state = await openWithStoredRows(slug);
   expect(state.cells[id].source).toBe(findEdit(file, id));
   expect(passedAnswer(state, id)).toBe(findEdit(file, id));
+});
+
+test("an exercise whose test has become stricter keeps its mark, and its answer still passes", async () => {
+  const answer = findEdit(file, "checkout");
+  const { cells, done } = await openWithStoredRows("fallacies");
+  expect([cells.checkout.source, done.checkout.receipt.answer]).toEqual([answer, answer]);
+  const { value: lesson } = await reader.lesson(entries.find(({ slug }) => slug === "fallacies"));
+  const exercise = lesson.exercises.find(({ id }) => id === "checkout");
+  const request = createAnswerRequest(piecesOf(lesson), exerciseTest(exercise), answer);
+  await library.load([
+    "lightcone/simulation",
+    "lightcone/services",
+    "lightcone/checkers/judge",
+    opponentModule,
+  ]);
+  const { outputs } = executeChain({ ...request, opponent: { effort: 0.1 } }, { library, realm: globalThis });
+  expect(outputs.at(-1).shown.data.passes).toBe(true);
 });
 
 test("the edits of cells and the mark of a repair remain", async () => {

@@ -8,6 +8,7 @@ export {
   type Piece,
 } from "./environment.ts";
 export { findFeedback, listReasons, rankReasons } from "./feedback.ts";
+export { hasCode, listPresumedCode } from "./presumed-code.ts";
 export { hashText } from "./hash.ts";
 export {
   findAcceptedAnswer,

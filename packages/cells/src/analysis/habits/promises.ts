@@ -68,18 +68,27 @@ function returnsPromise(func: Node | null): boolean {
   );
 }
 
-/** Whether the code reads a field of this expression, tests it or computes with it. */
+/** Whether the code reads a field of this expression, tests it, loops over it or computes with it. */
 function isUsedAsResult(use: Node): boolean {
   const parent = getParent(use)!;
   if (parent["object"] === use) return !chains.test(getFieldName(parent));
   if (parent["init"] === use) return getChild(parent, "id")!.type.endsWith("Pattern");
   if (parent.type === "TSNonNullExpression") return isUsedAsResult(parent);
+  if (parent.type === "TSAsExpression") return parent["expression"] === use && isUsedAsResult(parent);
+  if (/^For(Of|In)Statement$/.test(parent.type)) return parent["right"] === use;
   return (
     parent["test"] === use ||
-    parent.type === "SpreadElement" ||
-    /^([-+*/!]|[<>]=?)$/.test(getOperator(parent))
+    parent["discriminant"] === use ||
+    /^(SpreadElement|TemplateLiteral)$/.test(parent.type) ||
+    isComparedWithValue(parent) ||
+    /^([-+*/%!]|[<>]=?)$/.test(getOperator(parent))
   );
 }
+
+/** A promise may be compared with null or with another promise, but it never equals a text or a number. */
+const isComparedWithValue = (node: Node): boolean =>
+  /^[=!]==?$/.test(getOperator(node)) &&
+  ["left", "right"].some((side) => /^(string|number|boolean)$/.test(typeof getChild(node, side)!["value"]));
 
 /** The uses of the variable that receives this value. */
 function findLaterUses(value: Node, tree: Tree): Node[] {
@@ -102,13 +111,18 @@ const unpacksPromises = (tree: Tree): boolean =>
       (isAwaited(node) && node.type !== "CallExpression"),
   );
 
-const isArgument = (use: Node): boolean => getChildren(getParent(use)!, "arguments").includes(use);
+/** As an argument, a field or an item. */
+function isHandedOver(use: Node): boolean {
+  const parent = getParent(use)!;
+  if (parent.type === "Property") return getParent(parent)!.type === "ObjectExpression";
+  return parent.type === "ArrayExpression" || getChildren(parent, "arguments").includes(use);
+}
 
 const checkMissingAwait: Rule = (node, tree) => {
   const name = tree.hasServices ? getAsyncCalleeName(node, tree) : null;
   if (name === null) return null;
   const uses = findLaterUses(node, tree);
-  const isPassedOn = [node, ...uses].some(isArgument) && !unpacksPromises(tree);
+  const isPassedOn = [node, ...uses].some(isHandedOver) && !unpacksPromises(tree);
   if (isPassedOn || isUsedAsResult(node) || (uses.some(isUsedAsResult) && !uses.some(isAwaited)))
     return createLikelyHint(
       `\`${name}\` returns a promise, which this code uses as if it were the result. Wait for the result first: \`const result = await …\`.`,

@@ -1,4 +1,5 @@
 import { isSameProgram } from "@lightcone/cells";
+import { hasCode } from "@lightcone/cells/exercises";
 import { useMemo } from "react";
 import type { ExerciseData } from "../../session/lesson.ts";
 import type { Run } from "../../session/lesson-state.ts";
@@ -7,7 +8,7 @@ import { useNotebook } from "../../ui/page/context.ts";
 
 /**
  * The wrong answers whose feedback may fit the checked code. None fits the starter: it often fails for the same reason as a wrong
- * answer, but the reader has not made that mistake.
+ * answer, but the reader has not made that mistake. Nor does feedback fit that quotes code which the reader has not written.
  */
 export function usePossibleMistakes(
   { id, wrong }: Pick<ExerciseData, "id" | "wrong">,
@@ -20,5 +21,6 @@ export function usePossibleMistakes(
     () => start !== undefined && checked !== undefined && isSameProgram(checked, start),
     [checked, start],
   );
-  return isStarter ? [] : wrong;
+  if (isStarter) return [];
+  return wrong.filter(({ presumes = [] }) => presumes.every((code) => hasCode(checked ?? "", code)));
 }

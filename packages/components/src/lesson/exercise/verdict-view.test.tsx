@@ -22,7 +22,10 @@ const exercise = {
   test: "pay();",
   solution: "const pay = () => 1;",
   hintsHtml: [],
-  wrong: [{ reason: '["paid","no receipt"]', feedbackHtml: "Ask again." }],
+  wrong: [
+    { reason: '["paid","no receipt"]', feedbackHtml: "Ask again." },
+    { reason: '["paid","early"]', feedbackHtml: "Do not subtract.", presumes: ["2 - 7"] },
+  ],
 };
 const lesson: Lesson = {
   slug: "lesson",
@@ -170,4 +173,13 @@ test("a pass says how many scenarios the answer has withstood", async () => {
   expect(textOf(await verdictOn(result))).toContain(
     "withstands 1,100 generated scenarios with up to 200 customers.",
   );
+});
+
+test("feedback that quotes code reaches only an answer with that code", async () => {
+  const findings = [{ id: "paid", check: "paid", passes: false, says: "No.", reason: "early" }];
+  const data = { passes: false, verdict: "", signature: '[["paid","early"]]', findings };
+  const outputs = [{ kind: "shown", shown: { type: "judgment", data } }];
+  const result = { ...failure(toTestId("pay"), {}), error: null, outputs };
+  expect(textOf(await verdictOn(result, "const pay = () => 2 - 7;"))).toContain("Do not subtract.");
+  expect(textOf(await verdictOn(result))).not.toContain("Do not subtract.");
 });
