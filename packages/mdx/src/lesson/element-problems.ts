@@ -26,6 +26,7 @@ export const rules: Readonly<Record<string, Rule>> = {
   Question: { attributes: ["ask"], needs: ["ask", "the question"] },
   Experiment: { attributes: ["ask"], needs: ["ask", "the question"] },
   Finding: { attributes: [] },
+  Outcome: { attributes: ["of"], needs: ["of", "the id of the cell with the prediction or the game"] },
   Takeaways: { attributes: ["ends"] },
   Figure: { attributes: ["caption"], needs: ["caption", "what the figure shows"] },
 };

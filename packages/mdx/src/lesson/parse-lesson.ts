@@ -22,6 +22,7 @@ import { readLinks } from "../text/links.ts";
 import { removeInnerComments } from "../markdown/inner-comments.ts";
 import { sizeProblem } from "../markdown/limits.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
+import { outcomeProblems } from "./outcomes.ts";
 import { parseNote } from "./parse-note.ts";
 import { withoutCode, withoutMdxComments } from "../markdown/private-text.ts";
 import { readMentions } from "../text/mentions.ts";
@@ -226,6 +227,7 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
     ...inInputs,
     ...asked.problems,
     ...inRepairs,
+    ...outcomeProblems(tree, { file, cells, mayBeCell }),
     ...inMentions,
     ...inComponents,
     ...inNotation,

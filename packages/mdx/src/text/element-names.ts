@@ -16,7 +16,7 @@ export const readElsewhere = [
 /** The elements that the site has for the text of a lesson. docs/lesson-syntax.md describes them. */
 export const textElements = [
   ...(["Cite", "Term", "Claim", "Sidenote", "Misconception", "Question"] as const),
-  ...(["Experiment", "Finding", "Takeaways", "Figure"] as const),
+  ...(["Experiment", "Finding", "Outcome", "Takeaways", "Figure"] as const),
   ...readElsewhere,
 ] as const;
 export type TextElement = (typeof textElements)[number];

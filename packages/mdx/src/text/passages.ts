@@ -120,7 +120,8 @@ export function passagesOf(
           node.attributes.some((one) => "name" in one && one.name === attribute);
         if (has("hidden")) return;
         const isOpen = has("open");
-        if (name === "Question" || (name === "details" && !isOpen)) return walkFolded(node.children, part);
+        if (name === "Question" || name === "Outcome" || (name === "details" && !isOpen))
+          return walkFolded(node.children, part);
         // The text of a side note or a box is separate from the text around it.
         return inside(name === "Sidenote" || node.type === "mdxJsxFlowElement" ? open(part) : to);
       }

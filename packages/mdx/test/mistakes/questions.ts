@@ -1,6 +1,9 @@
 import type { Mistake } from "./mistake.ts";
 import { predict, quiz } from "./texts.ts";
 
+const cell = "```ts cell id=run\n1;\n```";
+const outcome = (attributes: string) => `<Outcome${attributes}>\n\nIt is one.\n\n</Outcome>`;
+
 export const questions: readonly Mistake[] = [
   {
     name: "a quiz without options",
@@ -104,5 +107,24 @@ export const questions: readonly Mistake[] = [
     broken: "```ts cell id=run\n1;\n```\n\n" + predict(' cell="run"'),
     fixed: predict(' cell="run"') + "\n\n```ts cell id=run\n1;\n```",
     message: "11:21 cell `run` comes before its prediction — Move the prediction before the cell.",
+  },
+  {
+    name: "an outcome of a cell that does not exist",
+    broken: `${cell}\n\n${outcome(' of="rum"')}`,
+    fixed: `${cell}\n\n${outcome(' of="run"')}`,
+    message: "11:10 there is no cell `rum` — The only name is run.",
+  },
+  {
+    name: "an outcome before its cell",
+    broken: `${outcome(' of="run"')}\n\n${cell}`,
+    fixed: `${cell}\n\n${outcome(' of="run"')}`,
+    message: "7:10 cell `run` comes after its outcome — Move the outcome below the cell.",
+  },
+  {
+    name: "an outcome without its cell",
+    broken: `${cell}\n\n${outcome("")}`,
+    fixed: `${cell}\n\n${outcome(' of="run"')}`,
+    message:
+      '11:1 `Outcome` has no `of` — Write `of="..."`, the id of the cell with the prediction or the game.',
   },
 ];
