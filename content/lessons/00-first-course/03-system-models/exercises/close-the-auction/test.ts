@@ -92,13 +92,24 @@ const _sellsPromptly: _Rule = ([sale], all, deltaMs) => {
     : { says: `A has all bids after ${lastMs} ms, but sells only after ${atMs} ms.`, reason: "idle", atMs };
 };
 
+/** `sellToBestSoFar` sets `isSold`, so this mark without a sale usually means that a handler has dropped its result. */
+function _droppedSale(own: unknown, sales: readonly _Sale[]): _Flaw | undefined {
+  if (sales.length > 0 || (own as { isSold?: unknown } | null)?.isSold !== true) return undefined;
+  return {
+    says: "A's state says isSold, but no handler has returned the sale, so A still has the lamp.",
+    reason: "dropped",
+  };
+}
+
 /** Shows the first auction that breaks a rule. */
 function _check(auctions: typeof _bounded, rules: _Rule[]) {
   for (const { timing, deltaMs, all } of auctions) {
     const run = holdAuction(auctioneer, timing, deltaMs, all);
     if (run.exception) return run;
+    const { own, sales } = run.end.nodes[0]!.state!;
+    const hasBids = all.some(({ delaysMs }) => delaysMs !== null);
     for (const rule of rules) {
-      const flaw = rule(run.end.nodes[0]!.state!.sales, all, deltaMs);
+      const flaw = (hasBids && _droppedSale(own, sales)) || rule(sales, all, deltaMs);
       if (!flaw) continue;
       const { says, reason, atMs = Infinity } = flaw;
       const event = executionOf(run).events.findLastIndex(({ node, at }) => node === 0 && at <= 1000 * atMs);

@@ -1,4 +1,4 @@
-/** Work out `paidOut + dollars` for this visit, and try your conditions with that number. Which one says no? */
+/** Work out the total payout with this visit, and go through your code with these numbers. Where does it say no? */
 function mayPay(dollars: number, paidOut: number, balance: number, limit: number) {
   return paidOut + dollars <= Math.min(balance, limit) && paidOut > 0;
 }

@@ -1,4 +1,4 @@
-/** The row is safe in `todo`, but nobody has delivered it in time. A service can come back at any moment. How long does the shop then take to try again? */
+/** The order is stored, but nobody has delivered it in time. A service can come back at any moment. How long does the shop then take to try again? */
 async function placeOrder(order: string) {
   await post("http://database/insert", { orders: order, todo: order });
   return "thanks";

@@ -1,4 +1,4 @@
-/** The rows are safe in `todo`, but the last ones wait too long. Does each call of `everySecond` try all the rows that are waiting? */
+/** Several orders are stored, and the last ones wait too long. Does each call of `everySecond` try all the orders that are waiting? */
 async function placeOrder(order: string) {
   await post("http://database/insert", { orders: order, todo: order });
   return "thanks";
