@@ -21,6 +21,7 @@ export const textElements = (data: ReferenceData, translation?: Translation) => 
   Finding: translated(grammar.Finding, translation),
   Misconception: translated(grammar.Misconception, translation),
   Objectives: translated(grammar.Objectives, translation),
+  Outcome: translated(grammar.Outcome, translation),
   Question: translated(grammar.Question, translation),
   Sidenote: translated(grammar.Sidenote, translation),
   Takeaways: translated(grammar.Takeaways, translation),

@@ -25,6 +25,7 @@ export {
   Needs,
   type Needed,
   Objectives,
+  Outcome,
   Question,
   Sidenote,
   Table,

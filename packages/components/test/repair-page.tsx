@@ -2,7 +2,7 @@
 import * as notebook from "@lightcone/cells";
 import type { Sandbox } from "@lightcone/sandbox";
 import { useLayoutEffect, useState } from "react";
-import { Cell, Exercise, Slider, Slides } from "../src/index.ts";
+import { Cell, Exercise, Outcome, Slider, Slides } from "../src/index.ts";
 import { answerViews } from "../src/lesson/exercise/explanation.tsx";
 import { Quiz } from "../src/lesson/exercise/quiz.tsx";
 import { openSession } from "../src/pages/notebook/open-notebook.ts";
@@ -16,7 +16,7 @@ import { showPage } from "./show-page.tsx";
 export type RepairPage = {
   readonly lesson: Lesson;
   readonly recorded: Readonly<Record<string, CellResult>>;
-  /** The ids of the cells, exercises and questions to show. Any other text becomes a paragraph. */
+  /** The ids of the cells, exercises and questions to show, or "outcome of CELL". Any other text becomes a paragraph. */
   readonly blocks: readonly string[];
 };
 
@@ -43,6 +43,12 @@ function Repairs({ lesson, recorded, blocks }: RepairPage) {
         </Exercise>
       );
     if (lesson.questions?.some((question) => question.id === id)) return <Quiz key={id} id={id} />;
+    if (id.startsWith("outcome of "))
+      return (
+        <Outcome key={id} of={id.split(" ")[2]!}>
+          <p>That was the trick.</p>
+        </Outcome>
+      );
     if (!lesson.cells.some((cell) => cell.id === id)) return <p key={id}>{id}</p>;
     const input = lesson.inputs?.find(({ cell }) => cell === id);
     return (

@@ -90,11 +90,11 @@ export const gameMessages = {
     mayNeedMore:
       "An attack on your code may need more than {moves}, or longer delays or runs than this game offers.",
     yourAttack: "your own attack",
-    authorsAttack: "the author’s attack",
-    replays: "The scene replays {attack} against this code.",
+    authorsAttack: "an attack that broke the original code",
+    replays: "The scene shows how this code handles {attack}.",
     replaysWithout: {
-      one: "The scene replays {attack} against this code, without {moves}, which is no longer possible.",
-      other: "The scene replays {attack} against this code, without {moves}, which are no longer possible.",
+      one: "The scene shows how this code handles {attack}, without {moves}, which is no longer possible.",
+      other: "The scene shows how this code handles {attack}, without {moves}, which are no longer possible.",
     },
     skippedMoves: "{count} of its moves",
 

@@ -9,6 +9,7 @@ export const textMessages = {
     showAnswer: "Show the answer",
     experiment: "Experiment",
     finding: "Result",
+    showOutcome: "Show what happens",
     needs: "Builds on {lessons}.",
     table: "Table",
     sidenote: "Show the side note",

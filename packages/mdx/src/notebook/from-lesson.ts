@@ -12,7 +12,7 @@ import { writeBlock } from "./write.ts";
 
 /**
  * Cells and inputs stay as they are. Citations and terms become text, drawings become their descriptions, and questions
- * get a folded answer. An exercise becomes its task and a cell with its id. Extras become ordinary text.
+ * and outcomes get a folded answer. An exercise becomes its task and a cell with its id. Extras become ordinary text.
  */
 export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDocument {
   const { title, summary, objectives, body, slug, targets = {} } = lesson;
@@ -28,6 +28,7 @@ export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDo
     )
       .replace(/\[([^[\]]*)\]\(#reference-[^)]*\)/g, "$1")
       .replace(/^( *<Takeaways)\s+ends\s*>/gm, "$1>")
+      .replace(elementOf("Outcome"), '<Question ask="What happens?">$3</Question>')
       .replaceAll("](#", `](/lessons/${slug}/#`)
       .replace(/<img\s[^<>]*>/g, (tag) => {
         const url = attributeOf(tag, "src");

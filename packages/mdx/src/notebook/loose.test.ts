@@ -159,3 +159,10 @@ test("an exercise has its starter code, unless later cells need its solution", (
   expect(blocks[0]).toEqual(text("**Exercise: free**\n\nDo it."));
   expect(JSON.stringify(blocks)).not.toContain("solution of secret");
 });
+
+test("an outcome of a lesson stays folded in its notebook, which has no predictions", () => {
+  const body = `${writeBlock(code("run", "1;"))}\n\n<Outcome of="run">\n\nIt costs \\$1.\n\n</Outcome>`;
+  const { lesson } = parseLesson(`---\ntitle: T\nsummary: S\n---\n\n${body}\n`, { file: "a.mdx", slug: "a" });
+  const { blocks } = notebookOfLesson(lesson, { works: new Map(), definitions: new Map() });
+  expect(blocks[1]).toEqual(text('<Question ask="What happens?">\n\nIt costs \\$1.\n\n</Question>'));
+});

@@ -115,3 +115,9 @@ test.each([
   const passages = passagesOf(parseLesson(whole, { file, slug: "a" }).lesson, nameOf);
   expect(shown(passages.filter(({ isFolded }) => !isFolded))).toEqual(["Why?", "Next"]);
 });
+
+test("an outcome is folded, so that the search does not give it away", () => {
+  const text = '```ts cell id=run\n1;\n```\n\n<Outcome of="run">\n\nIt is one.\n\n</Outcome>\n\nNext';
+  const { lesson } = parseLesson(`---\ntitle: A\nsummary: B\n---\n\n${text}`, { file: "a.mdx", slug: "a" });
+  expect(shown(passagesOf(lesson, nameOf).filter(({ isFolded }) => isFolded))).toEqual(["It is one."]);
+});

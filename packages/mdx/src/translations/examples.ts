@@ -251,10 +251,10 @@ export const examples: Notes = {
   "setting 2 of 3, run 1 of 2, 32 plays tried": ["game.settingOf", "game.runOf", "game.playsTried"],
   "Hint: Try another value of “Timeout”.": ["game.hintHeading"],
   "Second round: Change the code so that the photo survives.": ["game.secondRound"],
-  "The scene replays your own attack against this code.": ["game.replays", "game.yourAttack"],
-  "The scene replays the author’s attack against this code, without “Crash A”, which is no longer possible.":
+  "The scene shows how this code handles your own attack.": ["game.replays", "game.yourAttack"],
+  "The scene shows how this code handles an attack that broke the original code, without “Crash A”, which is no longer possible.":
     ["game.replaysWithout", "game.authorsAttack", "game.quoted"],
-  "The scene replays your own attack against this code, without 2 of its moves, which are no longer possible.":
+  "The scene shows how this code handles your own attack, without 2 of its moves, which are no longer possible.":
     ["game.skippedMoves"],
   "The search tried all 6 settings of “Timeout” and “Retries”.": ["game.allSettings"],
   "The search tried a sample of 6 settings of “Timeout” and “Retries”.": ["game.someSettings"],

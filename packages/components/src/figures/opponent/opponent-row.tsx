@@ -10,7 +10,7 @@ import { StuckButton } from "../../ui/stuck/stuck.tsx";
 import { useStuck } from "../../ui/stuck/use-stuck.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
-import { type Game, hasEarnedWin, markOf } from "../../session/play/game.ts";
+import { type Game, hasSeenWin, markOf } from "../../session/play/game.ts";
 import type { Purpose } from "../../session/play/games.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import type { Verdict } from "../../session/play/verdict.ts";
@@ -42,7 +42,7 @@ export function OpponentRow(props: RowProps) {
   const code = useNotebook(null).state.cells[repairCell];
   const isEditing = code?.editing === true;
   const hasTask = isOfExercise ? !game.wasRepaired && !isEditing : repair !== undefined;
-  const isOffered = hasTask && isInPage(place) && (isSecondRound || game.isWon || hasEarnedWin(play, game));
+  const isOffered = hasTask && isInPage(place) && (isSecondRound || hasSeenWin(play, game));
   const invites = isOffered && !isSecondRound && !game.wasRepaired && purpose === null && result === null;
   const isExercise = exercise !== undefined;
   // Code that seems to beat a theorem needs the proof at once. After a defeat, it waits behind "Stuck?".

@@ -1,6 +1,7 @@
 import { textMessages } from "@lightcone/base";
 import { type ReactNode, type ComponentProps, useId } from "react";
 import { messagesOf, type Translated } from "../../ui/page/messages.tsx";
+import { OutcomeFold } from "./outcome-fold.tsx";
 
 type BoxProps = Translated & { readonly children: ReactNode };
 
@@ -88,6 +89,17 @@ export function Finding({ children, translation }: BoxProps) {
       <summary lang={t.mark("finding").lang}>{t("finding")}</summary>
       <div>{children}</div>
     </details>
+  );
+}
+
+/** The text that gives away the prediction or the game of a cell (`of`). It is folded until the reader knows the answer. */
+export function Outcome({ of, children, translation }: BoxProps & { readonly of: string }) {
+  const t = messagesOf(textMessages, translation);
+  return (
+    <OutcomeFold cell={of}>
+      <summary lang={t.mark("showOutcome").lang}>{t("showOutcome")}</summary>
+      {children}
+    </OutcomeFold>
   );
 }
 

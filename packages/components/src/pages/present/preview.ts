@@ -89,6 +89,7 @@ function copyOf(note: Element, privateLabel: string): Element {
     copy.classList.add("lc-private-note");
     copy.setAttribute("data-label", privateLabel);
   }
+  if (note.matches(".lc-outcome")) for (const name of ["open", "data-is-prose"]) copy.setAttribute(name, "");
   for (const aside of copy.querySelectorAll(".lc-sidenote, [popover], [data-footnote-backref]"))
     aside.remove();
   for (const link of copy.querySelectorAll("a")) link.removeAttribute("href");

@@ -121,18 +121,23 @@ export const hasEarnedWin = (play: Play, game: Game): boolean =>
   !game.isBehind &&
   (play.changes !== null || (game.isCurrent && !game.isEdited));
 
+/** Whether the page may tell the reader of a win: the picture has shown it, now or on an earlier visit. */
+export const hasSeenWin = (play: Play, game: Game): boolean =>
+  game.isWon ? play.unseenWin !== game.variant : hasEarnedWin(play, game) && isAtWin(play);
+
 type Mark = Extract<
   keyof typeof playerMessages.english,
   "won" | "wonEarlier" | "repaired" | "repairedEarlier"
 >;
 
 /** The mark to show, unless it would contradict the play on the screen. */
-export function markOf(play: Play, { isWon, isRepaired, wasRepaired }: Game): Mark | null {
+export function markOf(play: Play, game: Game): Mark | null {
+  const { isWon, isRepaired, wasRepaired } = game;
   const { result } = play;
   if (isPlayedByOpponent(play) && result?.purpose === "attack" && result.kind !== "survived") return null;
   if (wasRepaired && !isAtWin(play)) return isRepaired ? "repaired" : "repairedEarlier";
-  if (!isWon) return null;
-  return play.changes === null || sceneOf(play).story.isWon ? "won" : "wonEarlier";
+  if (!isWon || !hasSeenWin(play, game)) return null;
+  return play.changes === null || isAtWin(play) ? "won" : "wonEarlier";
 }
 
 /** An edit alone does not begin the second round, because a reader may also edit the code to explore the first. */

@@ -12,7 +12,7 @@ import { describeProgress } from "./search-progress.ts";
 import type { PlayerParts } from "./player.ts";
 import { type Action, isBusy } from "./reduce.ts";
 import { saveWin } from "./replay.ts";
-import { isPlayedByOpponent } from "./scene.ts";
+import { isAtWin, isPlayedByOpponent } from "./scene.ts";
 import { verdictOn } from "./verdict.ts";
 import { gameWording } from "./wording.ts";
 
@@ -54,7 +54,9 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
     else if (request?.isReady && !game?.isBehind) void runSearch(game, request.purpose);
     else if (result?.found && !result.isStaged && game?.isCurrent) dispatch({ type: "staged" });
     else if (game !== null && hasEarnedWin(play, game)) {
-      saveWin(play, game);
+      const isAhead = !game.isWon && !isAtWin(play) && play.unseenWin !== game.variant;
+      if (isAhead) return dispatch({ type: "won ahead", variant: game.variant });
+      saveWin(play, game); // at once, because the reader may leave before the scene ends
       if (result !== null && ["hint", "survived", "stopped"].includes(result.kind)) setResult(null);
     }
   }

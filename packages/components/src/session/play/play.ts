@@ -41,6 +41,8 @@ export type Play = {
   /** Whether the reader has asked for an attack, and whether one has judged an idea of theirs. Both outlast an edit. */
   readonly hasAttacked: boolean;
   readonly hasTriedRepair: boolean;
+  /** The variant of the game whose first win is already saved, although the picture has not shown it yet. */
+  readonly unseenWin: string | null;
   readonly cell: CellStatus;
 };
 

@@ -5,6 +5,7 @@ import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openPlay, savedFaults } from "../../../test/open-play.ts";
 import { captionOfSelection, isAtWin, sceneOf } from "./scene.ts";
 import { notLoadedMessage } from "../loading/not-loaded.ts";
+import { hasSeenOutcome } from "../outcomes.ts";
 
 const lose = { kind: "button", index: 0 };
 const crash = (panel) => ({ kind: "menu", panel, target: { kind: "node", node: 1 }, name: "Crash B" });
@@ -210,12 +211,57 @@ describe("the opponent", () => {
   });
 });
 
-test("a win counts at the move, before the scene has played to its end", async () => {
-  const page = await openPlay("loss");
-  page.player.press(lose);
-  while (await page.answer());
-  expect(isAtWin(page.play())).toBe(false);
-  expect(page.game().isWon).toBe(true);
+describe("a winning move", () => {
+  async function afterMove(storage?) {
+    const page = await openPlay("loss", storage);
+    page.player.press(lose);
+    while (await page.answer());
+    expect(isAtWin(page.play())).toBe(false);
+    return page;
+  }
+  const told = (page) => ({ mark: page.mark(), outcome: hasSeenOutcome(page.session, "loss") });
+  const nothing = { mark: null, outcome: false };
+  const win = { mark: "Won", outcome: true };
+
+  test("shows its mark and its outcome only when the scene has played to the win", async () => {
+    const page = await afterMove();
+    while (!isAtWin(page.play())) {
+      expect(told(page)).toEqual(nothing);
+      page.player.dispatch({ type: "arrived" });
+    }
+    expect(told(page)).toEqual(win);
+    await press(page, { kind: "reset" });
+    expect(told(page)).toEqual(win);
+  });
+
+  test("shows them to a reader who jumps to the end", async () => {
+    const page = await afterMove();
+    page.player.press({ kind: "step", step: Infinity });
+    expect(told(page)).toEqual(win);
+  });
+
+  test("gives nothing away if the reader takes it back early", async () => {
+    const page = await afterMove();
+    await press(page, { kind: "reset" });
+    expect(told(page)).toEqual(nothing);
+    await press(page, lose);
+    expect(told(page)).toEqual(win);
+  });
+
+  test("is saved although the reader leaves while the scene plays", async () => {
+    const browser = fakeBrowser();
+    await (await afterMove({ browser })).close();
+    expect(told(await openPlay("loss", { browser }))).toEqual(win);
+  });
+
+  test("does not announce a second win early, and keeps the outcome open", async () => {
+    const page = await openPlay("loss");
+    await press(page, lose);
+    await press(page, { kind: "reset" });
+    page.player.press(lose);
+    while (await page.answer());
+    expect(told(page)).toEqual({ mark: "Won earlier", outcome: true });
+  });
 });
 
 test("a play that has not won yet does not claim an earlier win", async () => {

@@ -18,7 +18,7 @@ import {
   startAgain,
   withRequest,
 } from "./requests.ts";
-import { isOtherRun, type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
+import { isAtWin, isOtherRun, type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
 
 export type Action =
   | { readonly type: "pressed"; readonly press: Press }
@@ -36,10 +36,16 @@ export type Action =
   | { readonly type: "restored"; readonly kept: Faults }
   | { readonly type: "cell changed"; readonly cell: CellStatus }
   | ({ readonly type: "searched" } & Pick<Play, "search" | "result">)
+  /** The reader's move wins this variant of the game, but its consequences have yet to play. */
+  | { readonly type: "won ahead"; readonly variant: string }
   /** The picture now has the code and the inputs of the play that the search has found. */
   | { readonly type: "staged" };
 
-export const reduce = (play: Play, action: Action): Play => applyPending(applyAction(play, action));
+export const reduce = (play: Play, action: Action): Play =>
+  withSeenWin(applyPending(applyAction(play, action)));
+
+const withSeenWin = (play: Play): Play =>
+  play.unseenWin !== null && isAtWin(play) ? { ...play, unseenWin: null } : play;
 
 function applyAction(play: Play, action: Action): Play {
   const { cursor, request } = play;
@@ -98,6 +104,8 @@ function applyAction(play: Play, action: Action): Play {
         hasAttacked: play.hasAttacked || action.search?.purpose === "attack",
         hasTriedRepair: play.hasTriedRepair || action.result?.isRealTry === true,
       };
+    case "won ahead":
+      return { ...play, unseenWin: action.variant };
     case "staged": {
       const result = { ...play.result!, isStaged: true };
       return showFound({ ...startAgain(play), kept: play.kept, notice: null, result });
@@ -156,12 +164,13 @@ export function withPicture(before: Play | undefined, picture: Picture, kept: Fa
     result: before?.result ? { ...before.result, isStaged: false } : null,
     hasAttacked: before?.hasAttacked ?? false,
     hasTriedRepair: before?.hasTriedRepair ?? false,
+    unseenWin: before?.unseenWin ?? null,
     cell: before?.cell ?? { isRunning: false, hasFailed: false, isClaimed: false, isSecondRound: false },
   };
   // Edited code can give the same run and still react differently to a fault. A game begins again, and other faults are repeated.
   const wasPlayed = Boolean(before?.changes) || before?.request?.kind === "show";
   const beginsAgain = scene.isGame && wasPlayed && panelOfKept(play) !== -1;
-  return applyPending(beginsAgain ? { ...play, kept: null } : requestKept(play, "repeat"));
+  return withSeenWin(applyPending(beginsAgain ? { ...play, kept: null } : requestKept(play, "repeat")));
 }
 
 const isSamePicture = (a: Picture, b: Picture) =>

@@ -70,7 +70,7 @@ describe("a repair", () => {
     await (await win(await openPlay("loss", { browser }))).close();
     const page = await openPlay("loss", { browser });
     const { verdict } = await attack(page, courier(3));
-    expect(verdict.text).toBe("The scene replays your own attack against this code.");
+    expect(verdict.text).toBe("The scene shows how this code handles your own attack.");
     expect(page.play().changes.turns).toMatchObject([{ name: "Lose a message" }]);
     expect(stressesOf(page)).toEqual(["Your attack no longer works."]);
     expect(page.mark()).toBe("Repaired");
@@ -81,7 +81,7 @@ describe("a repair", () => {
     async (saved) => {
       const page = await openPlay("loss");
       page.session.savedWork.complete("won.loss.0", saved);
-      expect((await attack(page, courier(3))).verdict.text).toContain("the author’s attack");
+      expect((await attack(page, courier(3))).verdict.text).toContain("broke the original code");
       expect(page.verdict()).toBe("The attack no longer works.");
     },
   );
