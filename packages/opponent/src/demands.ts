@@ -52,15 +52,16 @@ export class Demands {
     found: Counterexample | null,
     circumstances: Circumstances,
   ): Counterexample | null {
+    const { hasLongDelay, ownDelayMs } = circumstances;
     const delayMs = findLongestDelay(position);
-    const isLong = circumstances.hasLongDelay || this.exceedsUsualDelay(delayMs, circumstances.ownDelayMs);
-    if (isLong && found?.kind !== "unjudged")
+    const isLong = hasLongDelay || this.exceedsUsualDelay(delayMs, ownDelayMs);
+    if (hasLongDelay && found?.kind !== "unjudged")
       this.seen.longestDelayMs = Math.max(this.seen.longestDelayMs, delayMs);
-    if (isLong && delayMs > (this.settings.baseline?.longestDelayMs ?? Infinity)) return null;
+    if (hasLongDelay && delayMs > (this.settings.baseline?.longestDelayMs ?? Infinity)) return null;
     const [violated] = this.selectViolations(position, isLong);
     if (found === null && violated === undefined) return null;
     const broken = found === null ? [] : this.selectBrokenChecks(found, isLong, circumstances);
-    const origin = circumstances.hasLongDelay && { hasLongDelay: true };
+    const origin = hasLongDelay && { hasLongDelay: true };
     if (violated === undefined || broken.includes(0))
       return broken.length === 0 ? null : { ...found!, ...origin, countsAgainst: broken };
     return { ...describePlay(position), ...origin, kind: "won", violated, countsAgainst: [0, ...broken] };

@@ -21,7 +21,6 @@ const WHOLE_EFFORT = 15_000;
 
 /** Loaded dice miss a failure that needs a draw from the middle of its range, so this many seeds are ordinary. */
 const WHOLE_SEEDS = 2;
-const MOST_LOADED_SEEDS = 8;
 
 /** Each pass gets an equal share of the effort. A rare coincidence needs many seeds, and a long attack needs much work for each. */
 const SEEDS_BY_PASS = [100, 5];
@@ -54,8 +53,9 @@ export function attackWithOtherSeeds(run: Run, options: Options): SeedsResult {
   };
   let seeds = 0;
   let plays = 0;
-  const wholeEffort = demands ? effort / (WHOLE_SEEDS + MOST_LOADED_SEEDS) : WHOLE_EFFORT;
-  for (const trial of planTrials(run, seen, effort, wholeEffort)) {
+  // Ten shallow searches would find less than a few deep ones.
+  const allot = () => (demands ? (effort - seen.spent) / 2 : WHOLE_EFFORT);
+  for (const trial of planTrials(run, seen, effort, allot)) {
     if (demands && seen.spent > effort) break;
     const result = runTrial(trial, run, continueCount(observer, plays), options);
     if (result === null || result.kind === "unjudged") continue;
@@ -67,7 +67,7 @@ export function attackWithOtherSeeds(run: Run, options: Options): SeedsResult {
 }
 
 /** Services get a few whole searches, most with loaded dice. Draws that cannot be loaded need many short searches instead. */
-function* planTrials(run: Run, seen: Readonly<Seen>, effort: number, wholeEffort: number): Generator<Trial> {
+function* planTrials(run: Run, seen: Readonly<Seen>, effort: number, allot: () => number): Generator<Trial> {
   const ownSeed = run.options.choiceSeed ?? run.options.seed;
   let latest = 0;
   function nextSeed(): number {
@@ -76,8 +76,8 @@ function* planTrials(run: Run, seen: Readonly<Seen>, effort: number, wholeEffort
     return latest;
   }
   if (isLive(run.protocol)) {
-    for (const choiceSeed of loadedSeeds(seen.loadable)) yield { choiceSeed, effort: wholeEffort };
-    for (let count = 0; count < WHOLE_SEEDS; count++) yield { choiceSeed: nextSeed(), effort: wholeEffort };
+    for (const choiceSeed of loadedSeeds(seen.loadable)) yield { choiceSeed, effort: allot() };
+    for (let count = 0; count < WHOLE_SEEDS; count++) yield { choiceSeed: nextSeed(), effort: allot() };
     if (seen.plain === 0) return;
   }
   const before = seen.spent;
