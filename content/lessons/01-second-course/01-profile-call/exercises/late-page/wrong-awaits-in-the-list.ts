@@ -1,4 +1,4 @@
-/** Each `await` ends before the next call begins, even inside a list or with a timeout. Two calls of 60 ms in a row leave only 80 ms to spare. */
+/** Two calls of 60 ms in a row leave only 80 ms for a holdup. Have both of them started when your code first waits for one? */
 async function oneAfterAnother(id: number) {
   const [user, preferences, history] = await Promise.all([
     await getJson(`http://users/${id}`),

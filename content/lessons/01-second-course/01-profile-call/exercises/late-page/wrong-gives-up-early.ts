@@ -1,4 +1,4 @@
-/** The name can take 160 ms, and it has no fallback. */
+/** With a holdup, the name can take 160 ms, and a profile needs it. Does your code wait that long? */
 async function oneAfterAnother(id: number) {
   const [user, preferences, history] = await Promise.all([
     Promise.race([getJson(`http://users/${id}`), sleep(158).then(() => null)]),

@@ -1,16 +1,13 @@
 async function getWithin(url: string, limitMs: number) {
-  const deadline = Date.now() + limitMs;
+  // The pauses take up to 20 + 40 ms, and the three tries share the rest.
+  const timeoutMs = Math.floor((limitMs - 60) / 3);
   for (let attempt = 1; attempt <= 3; attempt++) {
-    const timeoutMs = Math.min(45, deadline - Date.now());
+    if (attempt > 1) await sleep(Math.random() * 20 * (attempt - 1));
     const signal = AbortSignal.timeout(timeoutMs);
-    // The response is null after a timeout.
+    // After a timeout, response is null. Then `response.ok` would throw, but `response?.ok` doesn't.
     const response = await fetch(url, { signal }).catch(() => null);
     if (response?.ok) return response.json();
-    if (response?.status === 404 || attempt === 3) break;
-
-    const pauseMs = Math.random() * 10 * 2 ** attempt;
-    if (Date.now() + pauseMs >= deadline) break;
-    await sleep(pauseMs);
+    if (response?.status === 404) break;
   }
   throw new Error(`${url} gave no useful answer`);
 }

@@ -1,4 +1,4 @@
-/** What ends your loop, apart from the time? */
+/** Each call is more work for the service. What stops your function after a healthy answer, or after the third call? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; ; attempt++) {

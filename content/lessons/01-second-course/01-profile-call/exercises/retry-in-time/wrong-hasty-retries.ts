@@ -1,4 +1,4 @@
-/** A healthy answer can take 40 ms on a retry, too. How long does each of your tries wait? */
+/** @like wrong-impatient */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

@@ -1,4 +1,4 @@
-/** How long may a healthy answer take, and what does your code do with it? */
+/** A healthy answer can take 40 ms, on a retry too. How long does each try wait, and what does your code do with the answer? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

@@ -1,4 +1,4 @@
-/** The service would answer a third call. What ends your loop before that answer is in? */
+/** The service would have answered the next call. What ends your function before that? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 2; attempt++) {

@@ -1,5 +1,6 @@
 async function getPart(url: string) {
   const response = await fetch(url);
+  // `ok` is false if the answer has an error status.
   if (!response.ok) throw new Error(`status ${response.status}`);
   return response.json();
 }

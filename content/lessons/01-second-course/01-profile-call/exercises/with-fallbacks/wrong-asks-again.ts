@@ -1,4 +1,4 @@
-/** A service in trouble gets even more calls from this code. What could the page show after the first failure? */
+/** A service gets more calls than there are pages. What could the page show after the first failure? */
 async function getPart(url: string) {
   const signal = AbortSignal.timeout(200);
   let response = await fetch(url, { signal });

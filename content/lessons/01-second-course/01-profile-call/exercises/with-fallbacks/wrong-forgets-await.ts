@@ -1,4 +1,4 @@
-/** The page must hold the current answers for this `id`. Is an `await` or a `return` missing, or does a value come from another page? A promise shows as `{}`. */
+/** An `await` is missing. A call returns a promise, and the page needs its result. */
 async function getPart(url: string) {
   const signal = AbortSignal.timeout(200);
   const response = await fetch(url, { signal });

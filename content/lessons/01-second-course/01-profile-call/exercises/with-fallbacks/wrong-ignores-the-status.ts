@@ -1,4 +1,4 @@
-/** The task names a fallback for each optional call. Does your code return it, both after a timeout and after an answer with an error status? */
+/** `fetch` does not throw if an answer has an error status. Does your code treat every answer without `response.ok` as a failure? */
 async function getPart(url: string) {
   const signal = AbortSignal.timeout(200);
   const response = await fetch(url, { signal });

@@ -1,4 +1,4 @@
-/** The page shows an answer from an earlier visit, which may be out of date. If a call fails, use the fallback that the task names. */
+/** The page shows an answer from another visit. Ask the services for each page, and if a call fails, do what the task says. */
 async function getPart(url: string, signal?: AbortSignal) {
   const response = await fetch(url, { signal });
   if (!response.ok) throw new Error(`status ${response.status}`);

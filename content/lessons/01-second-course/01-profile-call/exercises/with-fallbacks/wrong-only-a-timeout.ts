@@ -1,4 +1,4 @@
-/** One error is enough to make `Promise.all` throw. Which calls can the page do without, and where could you catch their errors? */
+/** The error of an optional call has failed the whole page. Which calls can the page do without, and where could you catch their errors? */
 async function getPart(url: string) {
   const signal = AbortSignal.timeout(200);
   const response = await fetch(url, { signal });

@@ -1,0 +1,12 @@
+/** A call that times out has no response, so the starter uses `null` in its place, and `null` has no fields. Read them with `?.`, as in `response?.status`. */
+async function getWithin(url: string, limitMs: number) {
+  for (let attempt = 1; attempt <= 3; attempt++) {
+    if (attempt > 1) await sleep(Math.random() * 20);
+    const signal = AbortSignal.timeout(limitMs / 3);
+    // After a timeout, response is null. Then `response.ok` would throw, but `response?.ok` doesn't.
+    const response = await fetch(url, { signal }).catch(() => null);
+    if (response?.ok) return response.json();
+    if (response!.status === 404) break;
+  }
+  throw new Error(`${url} gave no useful answer`);
+}
