@@ -54,7 +54,7 @@ export function attackWithOtherSeeds(run: Run, options: Options): SeedsResult {
   let seeds = 0;
   let plays = 0;
   // Ten shallow searches would find less than a few deep ones.
-  const allot = () => (demands ? (effort - seen.spent) / 2 : WHOLE_EFFORT);
+  const allot = () => (demands ? (effort - seen.spent) / 3 : WHOLE_EFFORT);
   for (const trial of planTrials(run, seen, effort, allot)) {
     if (demands && seen.spent > effort) break;
     const result = runTrial(trial, run, continueCount(observer, plays), options);
@@ -76,8 +76,10 @@ function* planTrials(run: Run, seen: Readonly<Seen>, effort: number, allot: () =
     return latest;
   }
   if (isLive(run.protocol)) {
+    // The first search also counts the draws that only a move brings about.
+    yield { choiceSeed: nextSeed(), effort: allot() };
     for (const choiceSeed of loadedSeeds(seen.loadable)) yield { choiceSeed, effort: allot() };
-    for (let count = 0; count < WHOLE_SEEDS; count++) yield { choiceSeed: nextSeed(), effort: allot() };
+    for (let count = 1; count < WHOLE_SEEDS; count++) yield { choiceSeed: nextSeed(), effort: allot() };
     if (seen.plain === 0) return;
   }
   const before = seen.spent;
