@@ -1,4 +1,4 @@
-/** @like wrong-ignores-refusal */
+/** @like wrong-locks-again */
 async function sell() {
   await fetch("http://lock/acquire", { method: "POST" });
   const response = await fetch("http://store/count");

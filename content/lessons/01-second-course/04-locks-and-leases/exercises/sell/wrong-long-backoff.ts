@@ -1,4 +1,4 @@
-/** The freezes were short, but the pauses between the attempts have used up the 30 seconds. Keep each pause short, even after many refusals. */
+/** The store has refused a write, and the 30 seconds ran out before the sale was finished. Does `sell` try again soon enough, even after many refusals? */
 async function sell() {
   for (let waitMs = 1_000; ; waitMs *= 2) {
     await fetch("http://lock/acquire", { method: "POST" });

@@ -1,4 +1,4 @@
-/** `sell` is still busy. After a refusal, does it read the count again? Does it give each answer enough time, and try again soon enough? */
+/** The store has refused more writes than it has answered reads. After a refusal, does `sell` read the count again? */
 async function sell() {
   await fetch("http://lock/acquire", { method: "POST" });
   const response = await fetch("http://store/count");

@@ -1,4 +1,4 @@
-/** A read is sure to meet a finished write only if R + W > 3, and if it picks the highest version among its answers. */
+/** @like wrong-last-answer */
 const W = 2;
 const R = 1;
 

@@ -1,4 +1,4 @@
-/** A read can't know the address in advance. Does it return the address of the newest copy that it has found? */
+/** Two replicas had a newer address before this read began. Does every read ask for itself, wait for two answers, and return the address with the higher version? */
 const W = 2;
 const R = 2;
 

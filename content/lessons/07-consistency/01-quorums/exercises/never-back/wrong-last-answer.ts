@@ -1,4 +1,4 @@
-/** Two replicas had the new address before this read began. Does it wait for two answers, and pick the higher version? */
+/** Two replicas had the newer address before this read began. A read is sure to find it only if R + W > 3, and if it picks the highest version among its answers. */
 const W = 2;
 const R = 2;
 

@@ -1,4 +1,4 @@
-/** A replica that has just answered may crash before the next call. Does the read depend on one particular replica? */
+/** A replica may crash at any moment, even just after it has answered. Does a read or a write depend on one particular replica? */
 const W = 2;
 const R = 2;
 
