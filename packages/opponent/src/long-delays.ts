@@ -37,8 +37,11 @@ export function continueWithLongDelays(usual: Attack, run: Run, options: Options
 export function readLongDelayRules(run: Run, demands: Demands): RoundRules | null {
   const given = resolveGoal(run);
   // Without a baseline, only the author knows whether any code can survive them.
-  const limitMs = given?.faults?.longestDelayMs ?? (demands.hasBaseline ? USUAL_LONGEST_DELAY_MS : undefined);
-  if (given === undefined || limitMs === undefined) return null;
+  const wantedMs =
+    given?.faults?.longestDelayMs ?? (demands.hasBaseline ? USUAL_LONGEST_DELAY_MS : undefined);
+  if (given === undefined || wantedMs === undefined) return null;
+  const { timing } = run.options.model;
+  const limitMs = Math.min(wantedMs, timing.kind === "asynchronous" ? timing.fairMs : Infinity);
   const { duty: _duty, solution: _solution, ...goal } = given;
   const delays = listAllowedMoves(run, goal, { hasButtons: false }).filter(
     ({ actions }) => actions[0]!.kind === "delay",

@@ -4,10 +4,11 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { loadLesson } from "../load-lesson.ts";
 import { course } from "../../src/course/folders.ts";
+import { judgeRequest } from "../../src/exercises/judge-request.ts";
 import { valueOf } from "./history.ts";
 import { openRunner } from "./saved-edits.ts";
 
-const { resultOf, attackOn, end } = openRunner();
+const { run, resultOf, attackOn, end } = openRunner();
 afterAll(end);
 
 const lessons = {
@@ -83,7 +84,8 @@ test("an overdraft has no invisible character, which a scene would draw as an es
 
 test("the complaint about a refusal mentions Ann's deposit", async () => {
   const source = mayPay.solution.text.replace("paidOut + dollars", "Math.max(paidOut, 0) + dollars");
-  expect(JSON.stringify(await cashDayWith(source))).toContain("Ann has since deposited $80");
+  const { outputs } = await run(judgeRequest(lessons.cap, mayPay, source));
+  expect(outputs.at(-1).shown.data.verdict).toMatch(/has since .*taken in \$/);
 });
 
 const repairs = join(course, "lessons/00-first-course/04-cap/repairs/cut-the-cable");

@@ -116,6 +116,7 @@ export function openRunner() {
   }
 
   return {
+    run,
     failuresOf,
     resultOf,
     verdictOn,

@@ -201,6 +201,15 @@ test("a customer can repeat an earlier request", () => {
   expect(tellFailure(judgment)).toMatch(/pays twice.*Ann sends “(.*?)”.*Bea sends “\1”/);
 });
 
+test("a message can be a day late", () => {
+  const limits = "{ customers: 1, delay: { upToMs: 86_400_000, times: 3 } }";
+  const checks =
+    '{ "it is early": (_, answers, { faults }) => faults.every(({ untilMs }) => untilMs < 80_000_000) }';
+  expect(tellFailure(judge(paying(), shop({ limits, checks }), { effort: 1 }))).toMatch(
+    /delayed by 24 hours/,
+  );
+});
+
 test("the first state of something that is no table is refused", () =>
   expect(evaluate(paying(), shop({ more: "state: () => ({ bnak: {} })" })).error.message).toMatch(
     /"bnak".*tables/,

@@ -74,6 +74,11 @@ judgeScene(simulateServices({ app: { "POST /visit": () => visit() }, office, doo
     expect(account.headline).toBe(says);
   });
 
+  test("stay within the bound of the model", () => {
+    const scene = door(`{ ${link}, longestDelayMs: 86_400_000 }`).replace("ms < 1_500", "ms < 60_000");
+    expect(judged(visit(""), scene).words[0]).toMatch(/Ann enters late.*Delay .* for 3600 s/);
+  });
+
   test("let a right answer give up", () =>
     expect(judged(visit("?ticket=${ticket}"), door(long)).passes).toEqual([true, true]));
 

@@ -1,5 +1,6 @@
 /** Turns a scenario into the protocol and the options of a run. */
 import {
+  asynchronous,
   constant,
   empirical,
   links,
@@ -80,6 +81,7 @@ export function stageScenario(scene: Scene, scenario: Scenario): Staged {
       nodes: options.nodes,
       model: {
         ...options.model,
+        timing: asynchronous({ fairMs: 3 * DAY_MS }),
         links: links({ ...options.model.links, latency }),
       },
       requests,
