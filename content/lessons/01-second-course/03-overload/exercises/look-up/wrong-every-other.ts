@@ -1,4 +1,4 @@
-/** @like wrong-long-queue */
+/** @like wrong-three */
 let count = 0;
 
 async function lookUp(item: string) {

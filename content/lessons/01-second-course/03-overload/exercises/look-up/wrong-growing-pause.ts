@@ -1,4 +1,4 @@
-/** The stock has recovered, but the shop still refuses. If a pause grows with every failure, give it a limit of a few seconds. */
+/** @like wrong-leaks */
 let openCalls = 0;
 let pauseMs = 1_000;
 let closedUntil = 0;

@@ -1,4 +1,4 @@
-/** The earlier customers are long gone, but the shop still refuses people. Does every call give its place back, even if it throws or never gets an answer? */
+/** The failed queries are long past, but the shop still turns people away. Does something outlast a failure, such as a call that still counts as open, or a long pause? */
 let openCalls = 0;
 
 async function lookUp(item: string) {

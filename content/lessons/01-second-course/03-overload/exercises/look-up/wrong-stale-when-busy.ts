@@ -1,4 +1,4 @@
-/** A customer gets a remembered count, although lamps have been sold since. If the shop can't ask the stock, it has to refuse. */
+/** A customer gets a remembered answer, although lamps may have been sold since. If the shop can't ask the stock, it has to refuse. */
 const known = new Map<string, unknown>();
 let openCalls = 0;
 

@@ -1,4 +1,4 @@
-/** @like wrong-invents-a-value */
+/** @like wrong-remembers-the-record */
 const known: Record<string, object> = {};
 async function move(id: string, address: string) {
   const url = `http://database/customers/${id}`;

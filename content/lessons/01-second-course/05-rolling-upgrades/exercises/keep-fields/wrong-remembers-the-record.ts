@@ -1,4 +1,4 @@
-/** The saved record lacks a field that version 2 has added. Start from all that the database has now, and load it for each move. */
+/** The move undoes a change that version 2 has made since an earlier move. Does each move start from exactly what the database has now? */
 const known = new Map<string, object>();
 async function move(id: string, address: string) {
   const url = `http://database/customers/${id}`;
