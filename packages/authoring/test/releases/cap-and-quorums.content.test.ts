@@ -85,7 +85,7 @@ test("an overdraft has no invisible character, which a scene would draw as an es
 test("the complaint about a refusal mentions Ann's deposit", async () => {
   const source = mayPay.solution.text.replace("paidOut + dollars", "Math.max(paidOut, 0) + dollars");
   const { outputs } = await run(judgeRequest(lessons.cap, mayPay, source));
-  expect(outputs.at(-1).shown.data.verdict).toMatch(/has since .*taken in \$/);
+  expect(outputs.at(-1).shown.data.findings.at(-1).says).toMatch(/has since .*taken in \$/);
 });
 
 const repairs = join(course, "lessons/00-first-course/04-cap/repairs/cut-the-cable");

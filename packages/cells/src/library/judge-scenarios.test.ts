@@ -117,7 +117,7 @@ describe("a failure is a short story", () => {
   test("with a restart, which erases a counter", () => {
     const scene = shop({ limits: '{ customers: 3, crash: { nodes: ["shop"], upToMs: 1000, times: 1 } }' });
     expect(tellFailure(judge(paying("count++", { before: "let count = 0;" }), scene))).toMatch(
-      /the shop crashes/,
+      /a crash stops the shop/,
     );
   });
 
@@ -206,7 +206,7 @@ test("a message can be a day late", () => {
   const checks =
     '{ "it is early": (_, answers, { faults }) => faults.every(({ untilMs }) => untilMs < 80_000_000) }';
   expect(tellFailure(judge(paying(), shop({ limits, checks }), { effort: 1 }))).toMatch(
-    /delayed by 24 hours/,
+    /delayed by (24 hours|8\d,\d{3} seconds)/,
   );
 });
 

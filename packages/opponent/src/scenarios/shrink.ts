@@ -25,6 +25,8 @@ export function shrinkScenario(scene: Scene, found: Played, check: number, meter
 
 class Shrinker {
   private best: Scenario;
+  private reason: string | undefined;
+  private keepsReason = false;
   private left: number;
   private readonly tried = new Set<string>();
   private readonly scene: Scene;
@@ -36,6 +38,7 @@ class Shrinker {
     this.check = check;
     this.meter = meter;
     this.best = found.scenario;
+    this.reason = found.failures![check]!.reason;
     this.left = Math.min(EFFORT.most, Math.max(EFFORT.least, EFFORT.runs * found.cost));
   }
 
@@ -51,6 +54,7 @@ class Shrinker {
       this.gatherCrowd();
       if (this.best.customers.length + this.best.strikes.length <= MOST_ROUNDED) this.roundTimes();
     }
+    this.resetSinglePicks();
     return this.best;
   }
 
@@ -62,7 +66,9 @@ class Shrinker {
     this.tried.add(key);
     const { failures, cost, scenario } = playScenario(this.scene, candidate, this.meter, SHORT_TAIL);
     this.left -= cost;
-    if (!failures?.[this.check]) return false;
+    const failure = failures?.[this.check];
+    if (!failure || (this.keepsReason && failure.reason !== this.reason)) return false;
+    this.reason = failure.reason;
     this.best = scenario;
     return true;
   }
@@ -91,6 +97,18 @@ class Shrinker {
       this.changeCustomers((customer, turn) =>
         turn === place ? { ...customer, picks: plain.picks } : customer,
       );
+  }
+
+  /** This only takes irrelevant facts out of a short story, so it must not change the cause. */
+  private resetSinglePicks(): void {
+    if (this.best.customers.length > MOST_INDIVIDUALS) return;
+    this.keepsReason = true;
+    for (const [place, { picks }] of this.best.customers.entries())
+      for (const pick of picks.keys())
+        if (picks[pick]! > 0)
+          this.changeCustomers((customer, turn) =>
+            turn === place ? { ...customer, picks: customer.picks.with(pick, 0) } : customer,
+          );
   }
 
   /** One wave at an even pace is told in one sentence. */
