@@ -1,4 +1,4 @@
-/** All waiting orders count in the same `attempts`, so several long waits use them up before the money arrives. */
+/** A transfer can take ten minutes. Does each order go on asking until the bank says “paid”, however many others wait? */
 let attempts = 0;
 
 async function awaitTransfer(order: string) {
