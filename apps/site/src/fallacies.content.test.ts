@@ -34,7 +34,12 @@ function edited(source: string, edit: Edit): string {
 }
 
 /** Runs the scene of an exercise with an edit of its starter, or with a whole answer. */
-function resultAfter(exercise: string, edit: Edit | string, inputs = {}, { isCheck = false } = {}) {
+function resultAfter(
+  exercise: string,
+  edit: Edit | string,
+  inputs = {},
+  { isCheck = false, effort = 0.2 } = {},
+) {
   vi.stubGlobal("fetch", undefined); // services refuse to run beside a real network
   const { scene, start, test: judging } = lesson.exercises.find(({ id }) => id === exercise);
   const source = typeof edit === "string" ? edit : edited(start.text, edit);
@@ -50,7 +55,8 @@ function resultAfter(exercise: string, edit: Edit | string, inputs = {}, { isChe
         : pieces.find((piece) => piece.id === id),
     );
   const { seed, budget } = lesson.cells.find(({ id }) => id === scene);
-  return executeChain({ chain, seed, budget }, { library, realm: runInNewContext("globalThis") });
+  const request = { chain, seed, budget, ...(isCheck && { opponent: { effort } }) };
+  return executeChain(request, { library, realm: runInNewContext("globalThis") });
 }
 
 function appearanceAfter(exercise: string, edit: Edit | string, inputs = {}) {
@@ -63,15 +69,24 @@ function appearanceAfter(exercise: string, edit: Edit | string, inputs = {}) {
 
 const settled = "settled";
 
-/** The sentence of the first check that fails. */
+/** The sentence of the first check that fails in the scene's picture. */
 function verdictAfter(exercise: string, edit: Edit | string, inputs = {}): string {
   const { checks } = appearanceAfter(exercise, edit, inputs);
   return checks.find(({ failure }) => failure)?.failure.says ?? settled;
 }
 
-/** The verdict on Ann's own day does not begin with the name of a case. */
+/** The first failed finding of Check, which also tries generated scenarios. */
+function failureOfCheck(exercise: string, edit: Edit | string, effort?: number) {
+  const { error, outputs } = resultAfter(exercise, edit, {}, { isCheck: true, effort });
+  expect(error).toBeNull();
+  const { passes, findings } = outputs[0].shown.data;
+  const failure = findings.find((finding) => !finding.passes);
+  expect(passes).toBe(failure === undefined);
+  return failure;
+}
+
+/** Marks an answer that already fails on Ann's own day, which the scene draws. Only Check refutes the others. */
 const today = /^(Ann|At|With \d|Her|Looking|Mallory|The)/;
-const later = /^On (another|a busy) day: /;
 
 type Ticket = {
   exercise: string;
@@ -79,6 +94,8 @@ type Ticket = {
   head: string;
   /** The right answer on the day of the ticket. */
   answer: string;
+  /** What Check says if the shop gives that answer to everybody. */
+  invented: RegExp;
   /** The verdict on the starter, and the red boxes of its figure. */
   complaint: string;
   red: string[];
@@ -87,7 +104,7 @@ type Ticket = {
   /** What the hint says, if it gives no code. */
   hintWords?: string;
   right: Record<string, Edit>;
-  /** The verdict, the edit, and perhaps the refusal that a caption must quote. */
+  /** The verdict, the edit, and perhaps the refusal that a caption of Ann's own day must quote. */
   wrong: Record<string, [verdict: RegExp, edit: Edit, refusal?: string]>;
 };
 
@@ -115,6 +132,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "total-spent",
     head: "totalSpent() {",
     answer: "1147 dollars",
+    invented: /Her \d+ payments add up to \d+ dollars, but Ann reads “1147 dollars”\.$/,
     complaint: "At 150 ms a message, Ann waits 1.8 s, while the shop makes 5 calls for 50 payments.",
     red: ["✗ 1.8 s for 6 round trips"],
     hinted: [["size=10", "size=100"]],
@@ -132,7 +150,7 @@ const tickets: Record<string, Ticket> = {
     },
     wrong: {
       "at most two large pages": [
-        later,
+        /^Her 10050 payments add up to 231145 dollars, but \w+ reads “4594 dollars”\.$/,
         [
           ["size=10", "size=100"],
           ["page !== null", "page !== null && page <= 2"],
@@ -147,7 +165,7 @@ const tickets: Record<string, Ticket> = {
         "size must be 1 to 100",
       ],
       "a total that grows with each question": [
-        /^When she asks again without waiting: /,
+        /^Her 50 payments add up to 1147 dollars, but Bea reads “2294 dollars”\.$/,
         [["size=10", "size=100"], ["let total = 0;", ""], remembering("let total = 0;")],
       ],
       "only the first page": [today, [["answer.nextPage", "null"]]],
@@ -157,6 +175,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "search",
     head: "search(kind: string) {",
     answer: "Arc, Halo, Luna",
+    invented: /Ann reads “Arc, Halo, Luna”\. .* is missing\.$/,
     complaint: "With 1000 chairs in the catalog, Ann waits 6 s, while the shop fetches 1014 products.",
     red: ["✗ 6 s for 3 lamps"],
     hinted: [['"http://catalog/products"', "`http://catalog/products?kind=${kind}`"]],
@@ -167,10 +186,16 @@ const tickets: Record<string, Ticket> = {
       ],
     },
     wrong: {
-      "always lamps": [later, [['/products"', '/products?kind=lamp"']]],
-      "a hundred of a kind": [later, [['/products"', '/products?limit=100&kind=" + kind']]],
+      "always lamps": [
+        /^Looking for (chair|desk)s, \w+ reads “”\. .* is missing\.$/,
+        [['/products"', '/products?kind=lamp"']],
+      ],
+      "a hundred of a kind": [
+        /^Looking for chairs, .* Chair 101 is missing\.$/,
+        [['/products"', '/products?limit=100&kind=" + kind']],
+      ],
       "remembers each search": [
-        /^When the catalog is slow: .* Nova is missing\.$/,
+        /^Looking for lamps, Bea reads .* isn't among the lamps of that moment\.$/,
         [
           remembering("const known = {};"),
           ['/products"', '/products?kind=" + kind'],
@@ -184,6 +209,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "redeem",
     head: "address: string) {",
     answer: "lamp sent",
+    invented: /Ann's voucher is good for one lamp, and 0 lamps went to Elm Street\.$/,
     complaint: "Mallory sends a copy of voucher 7 after 500 ms, and gets a lamp.",
     red: ["✗ lamp 2 to the thief"],
     hinted: [[afterSignature, spend]],
@@ -197,7 +223,7 @@ const tickets: Record<string, Ticket> = {
       "the whole voucher as its id": [today, spendingAt("${voucher}"), "no such voucher"],
       "a misspelled id": [today, spendingAt("${voucher.ID}"), "no such voucher"],
       "the same id for all": [
-        /^On another day: Bob's voucher .* 0 lamps went to Mill Lane\.$/,
+        /^Bea's voucher is good for one lamp, and 0 lamps went to 2 Elm Street\.$/,
         spendingAt("7"),
       ],
       "no method": [
@@ -206,19 +232,23 @@ const tickets: Record<string, Ticket> = {
         "takes POST, not GET",
       ],
       "one address for all": [
-        later,
+        /^Ann's voucher is good for one lamp, and 0 lamps went to 1 Elm Street\.$/,
         [
           [afterSignature, spend],
           ["body: address", 'body: address === "Mill Lane" ? address : "Elm Street"'],
         ],
       ],
-      "blocks the thief's address": [later, [[afterSignature, 'if (address === "Pier Road") return "no";']]],
+      "blocks the thief's address": [
+        /^Bea sends a copy of voucher 7 after .*, and gets a lamp\.$/,
+        [[afterSignature, 'if (address === "Pier Road") return "no";']],
+      ],
     },
   },
   "topology doesn't change": {
     exercise: "start-shop",
     head: "lampsLeft() {",
     answer: "50 in stock",
+    invented: /has the (49|0) lamps, but Ann reads “50 in stock”\.$/,
     complaint: "The depot has the 50 lamps, but Ann reads “0 in stock”.",
     red: ["✗ misses the 50 lamps at depot"],
     hinted: [
@@ -241,11 +271,11 @@ const tickets: Record<string, Ticket> = {
     },
     wrong: {
       "a lookup only until the first move": [
-        later,
+        /^The stock has the 50 lamps, but .* reads “12 in stock”\.$/,
         [changingHost, [beforeCount, `if (host === "stock") host = ${findHost};`]],
       ],
       "an address whose lifetime begins anew with each use": [
-        later,
+        /^The depot has the 50 lamps, but .* reads “12 in stock”\.$/,
         [
           remembering("let usedAt = 0;"),
           changingHost,
@@ -253,19 +283,19 @@ const tickets: Record<string, Ticket> = {
         ],
       ],
       "remembers the count": [
-        later,
+        /^The \w+ has the 49 lamps, but Bea reads “50”\.$/,
         [remembering("let count;"), [beforeCount, `return (count ??= ${countAt(`\${${findHost}}`)});`]],
       ],
       "a new lookup only if there are no lamps": [
-        later,
+        /^The depot has the 50 lamps, but Bea reads “12 in stock”\.$/,
         [changingHost, [beforeCount, `if ((${countAt("${host}")}) === 0) host = ${findHost};`]],
       ],
       "the depot, unless it's empty": [
-        later,
+        /^The stock has the 50 lamps, but Ann reads “12 in stock”\.$/,
         [changingHost, [beforeCount, `if ((${countAt("depot")}) > 0) host = "depot";`]],
       ],
       "the larger number": [
-        later,
+        /^The \w+ has the 50 lamps, but Ann reads “70”\.$/,
         [[beforeCount, `return Math.max(${countAt("depot")}, ${countAt("stock")});`]],
       ],
     },
@@ -274,6 +304,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "buy",
     head: "buy() {",
     answer: "sold out",
+    invented: /The lamp was there, .* but Ann doesn't get it\.$/,
     complaint: "The bank has taken $20, and Ann gets no lamp.",
     red: ["✗ paid $20 for no lamp"],
     hinted: [[/(?<=parcels", post\);)/, `if (!response.ok) { ${refund} return "sold out"; }`]],
@@ -285,7 +316,7 @@ const tickets: Record<string, Ticket> = {
     },
     wrong: {
       "remembers that the lamps are sold out": [
-        later,
+        /^The lamp was there, .* but (Bea|Cleo) doesn't get it\.$/,
         [
           remembering("let isSoldOut = false;"),
           [
@@ -305,13 +336,16 @@ const tickets: Record<string, Ticket> = {
         "takes POST, not GET",
       ],
       "ships first, whatever the stock answers": [
-        later,
+        /^The bank has taken \$40, and the customers get 1 lamp for \$20\.$/,
         [
           [shipLine, ""],
           ["// lasts for a minute", ship],
         ],
       ],
-      "always refunds": [later, [[/return "on its way";/, `${refund} return "sold out";`]]],
+      "always refunds": [
+        /^The bank has taken \$0, and Ann gets 1 lamp for \$20\.$/,
+        [[/return "on its way";/, `${refund} return "sold out";`]],
+      ],
       "gives the lamp away": [today, [['await fetch("http://bank/charges", post);', ""]]],
     },
   },
@@ -319,6 +353,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "await-transfer",
     head: "awaitTransfer(order: string) {",
     answer: "thank you",
+    invented: /so the shop has thanked Ann too early\.$/,
     complaint: "Her money arrives after 8 s, and the bank bills 45 cents for this order.",
     red: ["✗ 45 cents for 45 calls"],
     hinted: [[transferUrl, waitingUrl]],
@@ -330,33 +365,32 @@ const tickets: Record<string, Ticket> = {
     },
     wrong: {
       "the same order for all": [
-        later,
+        /“GET \/transfers\/order-17\?wait” .* "no such order"\. .* Ann gets no proper answer\.$/,
         [[transferUrl, '"http://bank/transfers/order-17?wait"']],
-        "no such order",
       ],
       "a long pause between long polls": [
-        later,
+        /^Her money arrives after .*, but Ann hears of it 5\.2 s later\.$/,
         [
           [transferUrl, waitingUrl],
           ["sleep(100)", "sleep(5000)"],
         ],
       ],
       "a pause of two seconds, whose miss is rounded upward": [
-        /^On another day: .* she hears of it 2\.2 s later\.$/,
+        /^Her money arrives after .*, but Ann hears of it 2\.2 s later\.$/,
         [
           [transferUrl, waitingUrl],
           ["sleep(100)", "sleep(2000)"],
         ],
       ],
       "gives up after five long polls": [
-        later,
+        /^Her money arrives after .*, but Ann reads “undefined”\.$/,
         [
           [transferUrl, waitingUrl],
           ["while (true)", "for (let call = 1; call <= 5; call++)"],
         ],
       ],
       "remembers that somebody has paid": [
-        /^After Bob's order: .* too early\.$/,
+        /^Her money arrives after .*, so the shop has thanked Bea too early\.$/,
         [
           remembering("let isPaid = false;"),
           [transferUrl, waitingUrl],
@@ -364,9 +398,12 @@ const tickets: Record<string, Ticket> = {
           ['status === "paid"', '(isPaid = status === "paid")'],
         ],
       ],
-      "a longer pause": [later, [["sleep(100)", "sleep(2000)"]]],
+      "a longer pause": [
+        /^Her money arrives after .*, but Ann hears of it 2\.\d s later\.$/,
+        [["sleep(100)", "sleep(2000)"]],
+      ],
       "guesses when the money comes": [
-        later,
+        /^Her money arrives after 500 ms, but Ann hears of it 7\.7 s later\.$/,
         [["while (true) {", 'while (true) { await sleep(8100); return "thank you";']],
       ],
     },
@@ -375,6 +412,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "track",
     head: "track(order: string) {",
     answer: "in the van",
+    invented: /Her parcel is in van 10, but Ann reads “in the van”\.$/,
     complaint: "Her parcel is 9007199254740993, but the shop asked for 9007199254740992, which is Bob's.",
     red: ["✗ …0993 to …0992", "✗ Bob's parcel, not Ann's"],
     hinted: [["details.parcel", "details.parcelText"]],
@@ -391,18 +429,18 @@ const tickets: Record<string, Ticket> = {
       "converts the rounded number": [today, [["details.parcel", "String(details.parcel)"]]],
       "turns the text into a number": [today, [["details.parcel", "Number(details.parcelText)"]]],
       "the same order for all": [
-        later,
+        /“GET \/orders\/order-17” .* "no such order"\. Her parcel is in van 10, but Ann reads /,
         [
           ["details.parcel", "details.parcelText"],
           ["${order}", "order-17"],
         ],
       ],
       "remembers the parcel's number": [
-        /^With two parcels/,
+        /^Her parcel is in van 11, but Bea reads “in van 10”\.$/,
         [remembering("let parcel;"), ["details.parcel", "(parcel ??= details.parcelText)"]],
       ],
       "remembers where each parcel was": [
-        /^With two parcels/,
+        /^Her parcel is in van 11, but Bea reads “in van 10”\.$/,
         [
           remembering("const known = {};"),
           ["details.parcel", "details.parcelText"],
@@ -416,8 +454,10 @@ const tickets: Record<string, Ticket> = {
 const withoutSpaces = (code: string) => code.replaceAll(/\s/g, "");
 
 describe.each(Object.entries(tickets))("%s", (_fallacy, ticket) => {
-  const { exercise, head, answer, complaint, red, hinted, hintWords, right, wrong } = ticket;
+  const { exercise, head, answer, invented, complaint, red, hinted, hintWords, right, wrong } = ticket;
   const verdictOn = (edit: Edit) => verdictAfter(exercise, edit);
+  const checkOn = (edit: Edit, effort?: number) => failureOfCheck(exercise, edit, effort)?.says ?? settled;
+  const beginningWith = (code: string): Edit => [[head, `${head} ${code}`]];
   const [, backend] = /http:\/\/(\w+)/.exec(fileOf(exercise, "start.ts"));
   const redAfter = (edit: Edit) =>
     JSON.stringify(appearanceAfter(exercise, edit).views).match(/✗[^"]*/g) ?? [];
@@ -438,23 +478,39 @@ describe.each(Object.entries(tickets))("%s", (_fallacy, ticket) => {
       expect(withoutSpaces(hint)).toContain(withoutSpaces(words));
     expect(verdictOn(hinted)).toBe(settled);
     expect(redAfter(hinted)).toEqual([]);
+    expect(checkOn(hinted)).toBe(settled);
   });
 
-  test.each(Object.entries(right))("right: %s", (_, edit) => expect(verdictOn(edit)).toBe(settled));
+  test.each(Object.entries(right))("right: %s", (_, edit) => {
+    expect(verdictOn(edit)).toBe(settled);
+    expect(checkOn(edit)).toBe(settled);
+  });
+
+  test("the right answers also withstand the opponent's full effort", { tags: "deep" }, () => {
+    for (const [name, edit] of Object.entries({ hinted, ...right }))
+      expect(checkOn(edit, 1), name).toBe(settled);
+  });
 
   test.each(Object.entries(wrong))("wrong: %s", (_, [verdict, edit, refusal]) => {
-    expect(verdictOn(edit)).toMatch(verdict);
+    expect(verdict === today ? verdictOn(edit) : checkOn(edit)).toMatch(verdict);
     if (refusal) expect(JSON.stringify(appearanceAfter(exercise, edit).narration)).toContain(refusal);
   });
 
+  test("wrong: invents the answer", () =>
+    expect(checkOn(beginningWith(`return "${answer}";`))).toMatch(invented));
+
+  test("wrong: asks, but invents the answer", { tags: "deep" }, () =>
+    expect(checkOn(beginningWith(`await fetch("http://${backend}/"); return "${answer}";`))).toMatch(
+      invented,
+    ),
+  );
+
   test.each([
-    ["invents the answer", `return "${answer}";`],
-    ["asks, but invents the answer", `await fetch("http://${backend}/"); return "${answer}";`],
     ["refuses everything", 'return "sorry";'],
     ["returns nothing", "return;"],
     ["throws", `throw new Error("${answer}");`],
     ["never answers", "await new Promise(() => {});"],
-  ])("wrong: %s", (_, code) => expect(verdictOn([[head, `${head} ${code}`]])).not.toBe(settled));
+  ])("wrong: %s", (_, code) => expect(verdictOn(beginningWith(code))).not.toBe(settled));
 });
 
 test.each<[string, string, Edit | string, string]>([
@@ -470,29 +526,30 @@ test.each<[string, string, Edit | string, string]>([
     fileOf("buy", "wrong-keeps-money.ts"),
     "The bank has taken $20, and Ann gets no lamp.",
   ],
-  [
-    "restarts the shop after it has promised a parcel for later",
-    "redeem",
+])("Check %s", (_, exercise, edit, verdict) => expect(failureOfCheck(exercise, edit).says).toBe(verdict));
+
+const crashesIn = ({ shows }) =>
+  shows.data.events.filter(({ kind }) => kind === "crash").map(({ node }) => shows.data.nodes[node]);
+
+test("Check restarts the shop after it has promised a parcel for later", () => {
+  const failure = failureOfCheck("redeem", [
+    [afterSignature, spend],
     [
-      [afterSignature, spend],
-      [
-        'await fetch("http://stock/parcels", parcel)',
-        'setTimeout(() => fetch("http://stock/parcels", parcel), 1000)',
-      ],
+      'await fetch("http://stock/parcels", parcel)',
+      'setTimeout(() => fetch("http://stock/parcels", parcel), 1000)',
     ],
-    "When the shop restarts: Ann's voucher is good for one lamp, and 0 lamps went to Elm Street.",
-  ],
-])("Check %s", (_, exercise, edit, verdict) => {
-  const { error, outputs } = resultAfter(exercise, edit, {}, { isCheck: true });
-  expect(error).toBeNull();
-  const { findings } = outputs[0].shown.data;
-  expect(findings.find(({ passes }) => !passes).says).toBe(verdict);
+  ]);
+  expect(failure.says).toBe("Ann's voucher is good for one lamp, and 0 lamps went to 1 Elm Street.");
+  expect(crashesIn(failure)).toEqual(["shop"]);
 });
 
-test("a set of used vouchers fails only after a restart, and the verdict says why", () =>
-  expect(verdictAfter("redeem", fileOf("redeem", "wrong-own-set.ts"))).toMatch(
-    /^When the shop restarts: .* The restart has erased the shop's variables\.$/,
-  ));
+test("a set of used vouchers fails only after a restart, and the verdict says why", () => {
+  const answer = fileOf("redeem", "wrong-own-set.ts");
+  expect(verdictAfter("redeem", answer)).toBe(settled);
+  const failure = failureOfCheck("redeem", answer);
+  expect(failure.says).toMatch(/^Bea sends a copy .* The restart has erased the shop's variables\.$/);
+  expect(crashesIn(failure)).toEqual(["shop"]);
+});
 
 test.each([
   ["latency is zero", { oneWayMs: 1 }, { oneWayMs: 140 }],
