@@ -150,9 +150,8 @@ export const sceneMessages = {
     limitCrash:
       "Crashes can stop {peers} for up to {time}. A service that crashes loses its variables, and perhaps its latest messages to other services.",
     limitPerCall: {
-      one: "That happens at most once to a call. Its retries, which have the same address and body, and their answers count too.",
-      other:
-        "That happens at most {count} times to a call. Its retries, which have the same address and body, and their answers count too.",
+      one: "A call, its retries and their answers suffer that at most once together.",
+      other: "A call, its retries and their answers suffer that at most {count} times together.",
     },
     limitTimes: {
       one: "That happens at most once in all.",

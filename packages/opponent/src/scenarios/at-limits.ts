@@ -59,11 +59,27 @@ export function* generateAtEdges(scene: Scene, knowledge: Knowledge, seed: numbe
   const bothWays = Map.groupBy(knowledge.targets, ({ link }) => link.split(" ").sort().join());
   for (const targets of [...oneWay.values(), ...bothWays.values()])
     if (targets.length > 1) yield build({ targets }, knowledge.drawAffordableMs(dice));
+  if (scene.limits.customers > SMALLEST_BURSTS) yield* generateBursts(scene, knowledge);
   const times = knowledge.numbers.filter((ms) => ms >= 1_000 && ms <= scene.longestGapMs);
   const earlyMs = Math.ceil(3 * scene.latencyMs[1]);
   for (const ms of times.toReversed())
     for (const target of dice.shuffle(knowledge.targets))
       yield build({ everyMs: Math.max(0, Math.floor(ms) - earlyMs), targets: [target] }, size * ms);
+}
+
+const SMALLEST_BURSTS = 4;
+const LARGEST_BURST = 8;
+
+/** One customer opens a window of time, and bursts come just before and just after its end. */
+function* generateBursts(scene: Scene, { numbers }: Knowledge): Generator<Scenario> {
+  const size = Math.min(LARGEST_BURST, (scene.limits.customers - 1) >> 1);
+  const burst = (afterMs: number, length: number) =>
+    Array.from({ length }, (_, turn) => ({ gapMs: turn === 0 ? afterMs : 0, picks: PLAIN_PICKS }));
+  for (const ms of numbers.filter((one) => one >= 100 && one <= 10_000).slice(0, 4))
+    yield {
+      ...createPlainScenario(scene),
+      customers: joinWaves([burst(0, 1), burst(Math.floor(ms) - 2, size), burst(4, size)]),
+    };
 }
 
 type Means = { readonly scene: Scene; readonly dice: Dice; readonly affordableMs: number };

@@ -1,4 +1,4 @@
-/** @like wrong-three */
+/** @like wrong-long-queue */
 let count = 0;
 
 async function lookUp(item: string) {
