@@ -6,7 +6,7 @@ import { useMessages } from "../../ui/page/language.tsx";
 export function Rules({ limits, checks }: NonNullable<ExerciseData["rules"]>) {
   const t = useMessages(exerciseMessages);
   return (
-    <details className="lc-rules">
+    <details>
       <summary>{t.node("rules")}</summary>
       {limits.length > 0 && (
         <>

@@ -1,3 +1,5 @@
+// A missing field is `undefined`, which is not the same as `null`.
+// `{ ...order }` copies all fields of `order`.
 async function getPrice() {
   const order = await load();
   return order.price;
