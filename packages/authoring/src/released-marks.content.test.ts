@@ -2,7 +2,7 @@
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { courseIn } from "../test/course-in.ts";
 
 const fixtures = join(import.meta.dirname, "../test/fixtures/upgrades");
@@ -26,6 +26,9 @@ async function lightcone(line: string) {
   expect(status, text).toBe(0);
   return text;
 }
+
+// Each run of `grade` lets the opponent attack a solution and an answer.
+vi.setConfig({ testTimeout: 300_000 });
 
 test("the receipt keeps its points, and `grade` replaces the tables of that release", async () => {
   writeFileSync(join(folder, "course.json"), read("course.json").replace('vote-once": 3', 'vote-once": 13'));

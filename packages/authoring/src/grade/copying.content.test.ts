@@ -45,7 +45,19 @@ test("all copies are listed, and nobody else", async () => {
     };
     writeFileSync(join(folder, "class", `${student}.json`), JSON.stringify(receipt));
   }
-  const lessons = [{ slug: "fallacies", from: "lightcone" }];
+  // The opponent would spend seconds on each right answer, so this lesson has a test that only looks at the code.
+  const files = {
+    "lesson.mdx":
+      '---\ntitle: Search\nsummary: Find lamps.\n---\n\n<Exercise id="search" title="Search">\n\nFilter early.\n\n</Exercise>\n',
+    "exercises/search/start.ts": codeOf("start"),
+    "exercises/search/solution.ts": solution,
+    "exercises/search/test.ts": `import { judge } from "lightcone/checkers/judge";
+import "lightcone/services";
+judge({ "it has a query": () => String(search).includes("products?") });`,
+  };
+  mkdirSync(join(folder, "fallacies/exercises/search"), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, "fallacies", name), text);
+  const lessons = [{ slug: "fallacies", path: "fallacies/lesson.mdx" }];
   const assignments = [{ id: "week-1", title: "Week 1", exercises: { "fallacies/search": 10 } }];
   const course = {
     title: "Copies",
