@@ -37,6 +37,11 @@ export function onPage(page: Page) {
           new Promise<{ lesson: string; cell: string; source: string; isAside: boolean }[]>(
             (resolve, reject) => {
               const opening = indexedDB.open("lightcone");
+              // If the page has not created the database yet, an empty one would block it.
+              opening.onupgradeneeded = () => {
+                resolve([]);
+                opening.transaction!.abort();
+              };
               opening.onerror = () => reject(opening.error);
               opening.onsuccess = () => {
                 const database = opening.result;
