@@ -43,8 +43,15 @@ export default {
     "@lightcone/sandbox",
     "@lightcone/simulation",
   ],
-  // They compile lessons on the server. If they are bundled, they cannot find their own files.
-  serverExternalPackages: ["mdx-bundler", "esbuild", "shiki", "rehype-pretty-code"],
+  serverExternalPackages: [
+    // They compile lessons on the server. If they are bundled, they cannot find their own files.
+    "mdx-bundler",
+    "esbuild",
+    "shiki",
+    "rehype-pretty-code",
+    // Next would bundle its 0.6 MB twice, for pages and for routes.
+    "@retorquere/bibtex-parser",
+  ],
   turbopack: {
     resolveAlias: monacoAliases,
     rules: {

@@ -11,8 +11,12 @@ import { root } from "./places.mjs";
 /** These packages stay as they are, with their dependencies. The server finds esbuild in the folder of the compiled modules. */
 const kept = ["next", "react", "react-dom", "shiki"];
 
-/** The externals whose `dist/index.js` becomes a bundle, with its format. @type {Readonly<Record<string, "cjs" | "esm">>} */
-const bundled = { "mdx-bundler": "cjs", "rehype-pretty-code": "esm" };
+/** The externals whose entry becomes a bundle. @type {Readonly<Record<string, { entry: string, format: "cjs" | "esm" }>>} */
+const bundled = {
+  "@retorquere/bibtex-parser": { entry: "dist/esm/index.js", format: "esm" },
+  "mdx-bundler": { entry: "dist/index.js", format: "cjs" },
+  "rehype-pretty-code": { entry: "dist/index.js", format: "esm" },
+};
 
 const unbundled = [...kept, "esbuild"];
 
@@ -50,17 +54,17 @@ export async function bundleExternals(folder) {
   for (const copy of packagesIn(folder)) {
     const name = copy.replace(/-[\da-f]+$/, "");
     if (unbundled.includes(name)) continue;
-    const format = bundled[name];
-    if (format === undefined)
+    const bundle = bundled[name];
+    if (bundle === undefined)
       throw new Error(`The server imports ${name}. Keep it or bundle it in server-packages.mjs.`);
     const { metafile } = await build({
-      entryPoints: [join(root, "node_modules", name, "dist/index.js")],
-      outfile: join(folder, copy, "dist/index.js"),
+      entryPoints: [join(root, "node_modules", name, bundle.entry)],
+      outfile: join(folder, copy, bundle.entry),
       external: unbundled,
       absWorkingDir: root,
       bundle: true,
       minify: true,
-      format,
+      format: bundle.format,
       platform: "node",
       target: "node26",
       metafile: true,

@@ -1,7 +1,7 @@
 // @ts-check
 /** Copies the compiled site, this course and the templates into the package. */
 import { existsSync, readdirSync } from "node:fs";
-import { cp, readFile, writeFile } from "node:fs/promises";
+import { cp, glob, readFile, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import { compiled } from "@lightcone/site-builder/folders";
 import { emptyForbiddenGrammars } from "./grammars.mjs";
@@ -30,6 +30,8 @@ const unused = [
   // Pages and routes run with the bundles in `compiled/next-server`, which have their own copies of these modules.
   /\/next\/dist\/server\/route-modules\/app-(?:page|route)$/,
   /\/next\/dist\/server\/(?:app-render\/app-render|use-cache\/use-cache-wrapper)\.js$/,
+  // The bundle that replaces the parser's entry contains these modules.
+  /\/bibtex-parser-[^/]+\/dist\/esm\/(?!index\.js$)/,
   // Our highlighter has its own themes and the JavaScript engine. Shiki would import these on demand.
   /\/@shikijs\/(?:themes|engine-oniguruma\/dist\/wasm-inlined\.mjs)$/,
 ];
@@ -72,6 +74,16 @@ export async function copyCourse() {
     /^(\..*|node_modules|out|test|README\.md|library\.ts|(package|tsconfig)\..*|.*\.config\..*)$/;
   for (const name of readdirSync(content).filter((file) => !skipped.test(file)))
     await cp(join(content, name), join(made.course, name), { recursive: true });
+  await compactRecordings(made.course);
+}
+
+/** Removes the indentation, which is 40% of a recording. Its checksum ignores the layout. @param {string} course */
+async function compactRecordings(course) {
+  for await (const path of glob("**/recorded/**/*.json", { cwd: course })) {
+    const file = join(course, path);
+    const recording = JSON.parse(await readFile(file, "utf8"));
+    await writeFile(file, `${JSON.stringify(recording)}\n`);
+  }
 }
 
 /** Copies the files of new courses, lessons and exercises. */
