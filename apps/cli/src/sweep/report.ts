@@ -21,8 +21,7 @@ export async function report({ sweep, summary }: Result, { path, name, print }: 
   if (isEmpty(summary))
     gaps.push("The sweep checks and measures nothing: give it a property, holds or measure.");
   const isViolated = Object.values(summary.failed).some(({ hits }) => hits > 0);
-  const isUnreached = Object.values(summary.reached).some(({ hits }) => hits === 0);
-  const isUntested = !isViolated && (gaps.length > 0 || isUnreached);
+  const isUntested = !isViolated && (gaps.length > 0 || hasUnreached(summary));
   const lines = [
     `${sweep.module}, ${describeSeeds(sweep)}`,
     ...Object.entries(summary.failed).map(([property, tally]) => describeProperty(property, tally, summary)),
@@ -47,12 +46,16 @@ export async function report({ sweep, summary }: Result, { path, name, print }: 
 const isEmpty = ({ failed, reached, measures }: Summary): boolean =>
   Object.keys({ ...failed, ...reached, ...measures }).every((name) => name === noExceptions);
 
-function describeProperty(property: string, tally: Tally, { coverage, counts }: Summary): string {
+const hasUnreached = ({ reached }: Summary): boolean => Object.values(reached).some(({ hits }) => hits === 0);
+
+function describeProperty(property: string, tally: Tally, summary: Summary): string {
+  const { coverage, counts } = summary;
   if (tally.hits > 0) return `✗ ${property}: violated ${describe(tally)}`;
   if (undecidedIn(coverage).includes(property)) return `? ${property}: never decided`;
   // A fault that never struck, or an operation that never succeeded, may be what the property is about.
   const gaps = [...gapsIn(coverage && { ...coverage, decided: {} }), ...factGapsIn(coverage?.services)];
-  if (gaps.length > 0 || counts["cutOff"]) return `? ${property}: never violated, but untested`;
+  if (gaps.length > 0 || counts["cutOff"] || hasUnreached(summary))
+    return `? ${property}: never violated, but untested`;
   const decided =
     coverage && Object.hasOwn(coverage.decided, property) ? coverage.decided[property]! : tally.runs;
   return `✓ ${property}: never violated${decided < tally.runs ? `, but decided in only ${decided} of ${tally.runs} runs` : ""}`;

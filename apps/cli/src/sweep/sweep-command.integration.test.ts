@@ -44,13 +44,18 @@ export default (range) => sweep(ping(), options, range);`);
 });
 
 test.each([
-  ["checks and measures nothing", "{}", "{ events: 4 }"],
-  ["cut off 1 run", '{ "it is 0": ([a]) => a.state === 0 }', "{}"],
-])("status 2 comes with the words “%s”", async (words, always, until) => {
+  ["checks and measures nothing", "always: {}", "{ events: 4 }"],
+  ["cut off 1 run", 'always: { "it is 0": ([a]) => a.state === 0 }', "{}"],
+  [
+    "it moves: never reached",
+    'always: { "it is safe": () => true }, sometimes: { "it moves": () => false }',
+    "{ events: 4 }",
+  ],
+])("status 2 comes with the words “%s”", async (words, properties, until) => {
   const { run } = project(`import { defineProtocol, effects, steady, sweep } from "lightcone/simulation";
 export const seeds = { from: 1, count: 1 };
 const again = effects().send("A", { type: "Again" });
-const storm = defineProtocol({ name: "storm", init: () => [0, again], onMessage: { Again: () => [0, again] }, always: ${always} });
+const storm = defineProtocol({ name: "storm", init: () => [0, again], onMessage: { Again: () => [0, again] }, ${properties} });
 export default (range) => sweep(storm, { nodes: 1, model: steady({ latencyMs: 0.01 }), until: ${until} }, range);`);
   const { status, printed } = await run("sweep rally.ts --workers 1");
   expect([status, printed]).toEqual([2, expect.stringContaining(words)]);

@@ -112,3 +112,13 @@ test("a refused call that the object does not have leaves the verdict alone", ()
   const { evidence } = checkLinearizability(counter, history.with(1, { ...history[1], kind: "fail" }));
   expect([evidence.allowed, evidence.conflict]).toEqual([[0], undefined]);
 });
+
+test("a history is good news only if an operation succeeded", () => {
+  const { history, verdict } = checked(write(1, 0, 1), read(1, 2, 3));
+  expect(historyFinding(history, verdict).tone).toBe("good");
+  const unanswered = history.slice(0, 1);
+  expect(historyFinding(unanswered, checkLinearizability(register, unanswered))).toMatchObject({
+    tone: "open",
+    verdict: "Untested.",
+  });
+});

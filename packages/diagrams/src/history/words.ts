@@ -167,6 +167,12 @@ export function historyFinding(history: readonly HistoryEvent[], verdict: Verdic
       verdict: "Not linearizable:",
       reason: reasonOf(verdict.evidence),
     };
+  if (!history.some(({ kind }) => kind === "ok"))
+    return {
+      tone: "open",
+      verdict: "Untested.",
+      reason: "No operation succeeded, so no answer could be wrong.",
+    };
   const unchecked = uncheckedIn(operationsOf(history), verdict.linearization);
   return {
     tone: "good",

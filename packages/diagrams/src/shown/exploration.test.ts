@@ -56,8 +56,8 @@ describe("an exploration in words", () => {
 
   it("says what the verdict is worth", () => {
     const headline = (exploration: ShownExploration) => tellExploration(exploration).headline;
-    expect(headline(ok)).toBe("Every state within the bounds was seen, and no property is violated.");
     expect(tellExploration({ ...ok, complete: false })).toMatchObject({
+      tone: "open",
       mark: "Nothing found.",
       headline: expect.stringContaining("not all states were seen"),
     });
@@ -65,6 +65,25 @@ describe("an exploration in words", () => {
     expect(headline({ ...ok, complete: false, verdict: { kind: "unknown", limit: "1,000 states" } })).toBe(
       "The search ended at its limit (1,000 states).",
     );
+  });
+
+  it("does not praise an election without a winner", () => {
+    const idle = {
+      initial: [0],
+      next: () => [],
+      always: { "at most one leads": (leaders: number) => leaders <= 1 },
+    };
+    expect(tellExploration(readExploration(explore(idle))!)).toMatchObject({
+      tone: "neutral",
+      mark: "No violation.",
+      headline: "Every state within the bounds was seen.",
+    });
+    const sometimes = { "a leader is elected": (leaders: number) => leaders > 0 };
+    expect(tellExploration(readExploration(explore({ ...idle, sometimes }))!)).toMatchObject({
+      tone: "open",
+      mark: "Untested.",
+      headline: "No property is violated, but “a leader is elected” never happens.",
+    });
   });
 
   it("lists each gap once", () => {

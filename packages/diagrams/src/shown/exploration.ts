@@ -16,6 +16,7 @@ import type { Counterexample, Exploration, SecondSearch } from "@lightcone/check
 import { readExecution, type Value } from "@lightcone/simulation";
 import { brief, visible } from "../words/visible.ts";
 import { type Field, fieldsBetween } from "../words/world.ts";
+import type { Finding } from "./finding.ts";
 import { grouped } from "./numbers.ts";
 
 /** Older recordings lack these fields. */
@@ -65,7 +66,7 @@ export function readExploration(data: unknown): ShownExploration | null {
 
 /** An exploration in words. */
 export type ExplorationTold = {
-  readonly kind: ShownExploration["verdict"]["kind"];
+  readonly tone: Finding["tone"];
   /** The verdict in a word or two, and in one sentence. */
   readonly mark: string;
   readonly headline: string;
@@ -78,7 +79,7 @@ export type ExplorationTold = {
 
 /** Describes an exploration. */
 export function tellExploration(exploration: ShownExploration): ExplorationTold {
-  const { distinct, generated, depth, complete, verdict, checked, unreached, effort } = exploration;
+  const { distinct, generated, depth, verdict, checked, unreached, effort } = exploration;
   const { notCovered = [], missingAssumptions = [], secondSearch } = exploration;
   const facts = [
     { name: "Distinct states", value: grouped(distinct), note: "different states that were found" },
@@ -107,9 +108,7 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
         ]),
   ];
   return {
-    kind: verdict.kind,
-    mark: verdict.kind === "ok" && !complete ? "Nothing found." : marks[verdict.kind],
-    headline: headline(verdict, complete),
+    ...tellVerdict(exploration),
     checked:
       visible(withoutExplorationRemarks(checked)) +
       (secondSearch ? `. ${tellSecondSearch(secondSearch)}` : ""),
@@ -130,23 +129,31 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
 const tellSecondSearch = ({ reason, advice, distinct }: SecondSearch): string =>
   `A second search visited ${counted(distinct, "state")}, because ${brief(reason, 240)}. To avoid it, ${brief(advice, 240)}.`;
 
-const marks = { ok: "Holds.", illegal: "Violation:", unknown: "Not decided." } as const;
-
-function headline(verdict: ShownExploration["verdict"], complete: boolean): string {
-  switch (verdict.kind) {
-    case "ok":
-      return complete
-        ? "Every state within the bounds was seen, and no property is violated."
-        : "No property is violated in any state that was seen, but not all states were seen.";
-    case "unknown":
-      if (complete) return `Every state within the bounds was seen, but ${brief(verdict.limit, 240)}.`;
-      return `The search ended at its limit (${brief(verdict.limit, 120)}).`;
-    case "illegal": {
-      const { property, steps } = verdict.counterexample;
-      const count = Math.max(steps.length - 1, 0);
-      return `“${brief(property, 120)}” is false after ${counted(count, "step")}.`;
-    }
+/** No verdict is good news, because a protocol that does nothing violates no safety property either. */
+function tellVerdict(exploration: ShownExploration): Pick<ExplorationTold, "tone" | "mark" | "headline"> {
+  const { verdict, complete, unreached } = exploration;
+  if (verdict.kind === "illegal") {
+    const { property, steps } = verdict.counterexample;
+    const count = Math.max(steps.length - 1, 0);
+    const headline = `“${brief(property, 120)}” is false after ${counted(count, "step")}.`;
+    return { tone: "bad", mark: "Violation:", headline };
   }
+  if (verdict.kind === "unknown") {
+    const headline = complete
+      ? `Every state within the bounds was seen, but ${brief(verdict.limit, 240)}.`
+      : `The search ended at its limit (${brief(verdict.limit, 120)}).`;
+    return { tone: "open", mark: "Not decided.", headline };
+  }
+  if (!complete) {
+    const headline = "No property is violated in any state that was seen, but not all states were seen.";
+    return { tone: "open", mark: "Nothing found.", headline };
+  }
+  const [missed] = unreached;
+  if (missed !== undefined) {
+    const headline = `No property is violated, but “${brief(missed, 120)}” never happens.`;
+    return { tone: "open", mark: "Untested.", headline };
+  }
+  return { tone: "neutral", mark: "No violation.", headline: "Every state within the bounds was seen." };
 }
 
 /** A step of a counterexample and the fields that it changed. */

@@ -2,7 +2,8 @@ import type { Markup } from "../markup/markup.ts";
 
 /** The end of a figure's caption: a verdict in a few words, and the sentence that explains it. */
 export type Finding = {
-  readonly tone: "good" | "bad" | "open";
+  /** "good" needs evidence that something was achieved. The mere absence of a violation is "neutral". */
+  readonly tone: "good" | "neutral" | "bad" | "open";
   readonly verdict: string;
   readonly reason: string;
 };

@@ -24,6 +24,13 @@ export function levelRows(verdict: TransactionVerdict): readonly LevelRow[] {
   let above = "";
   return isolationLevels.map((level) => {
     const { kind, why } = verdict.levels[level];
+    if (kind === "holds" && verdict.counts.committed === 0)
+      return {
+        name: levelName(level),
+        kind: "unknown",
+        finding: "Untested.",
+        detail: "No transaction committed.",
+      };
     const names = verdict.anomalies.flatMap(({ rulesOut, names }) =>
       rulesOut.includes(level) ? names.slice(0, 1) : [],
     );

@@ -60,7 +60,8 @@ const levelHeadings = { holds: "Holds:", violated: "Ruled out:", unknown: "Unkno
 
 export function toneOf(verdict: TransactionVerdict): Finding["tone"] {
   const has = (kind: "violated" | "unknown") => levelsThat(kind, verdict).length > 0;
-  return has("violated") || verdict.anomalies.length > 0 ? "bad" : has("unknown") ? "open" : "good";
+  if (has("violated") || verdict.anomalies.length > 0) return "bad";
+  return has("unknown") || verdict.counts.committed === 0 ? "open" : "good";
 }
 
 export const countsOf = ({

@@ -1,3 +1,4 @@
+import { checkTransactions } from "@lightcone/histories/transactions";
 import { describe, expect, test } from "vitest";
 import { checked, operation, ring } from "../../test/transactions.ts";
 import { renderHtml } from "../markup/render-html.ts";
@@ -61,6 +62,13 @@ test("an anomaly without a cycle has no arrows, and marks the steps on its key",
   expect(boxes.map(({ arrow }) => arrow)).toEqual([null, null]);
   const writer = boxes.find(({ about }) => about.includes("failed"))!;
   expect(writer.lines.map(({ roles }) => roles)).toEqual([[], ["subject"]]);
+});
+
+test("no level holds if no transaction committed", () => {
+  const { finding, picture, details } = transactionsFigure(checkTransactions([]), []);
+  expect(finding.tone).toBe("open");
+  expect(renderHtml(picture) + renderHtml(details)).not.toContain("Holds");
+  expect(renderHtml(details)).toContain("No transaction committed.");
 });
 
 test("the table says which levels are ruled out, and by what", () => {

@@ -12,11 +12,9 @@ import type { Parts } from "./parts.ts";
 import { SaveData } from "./save-data.tsx";
 import { Verdict } from "./verdict.tsx";
 
-const tones = { ok: "good", illegal: "bad", unknown: "open" } as const;
-
 /** The verdict of an exploration, and what it does not cover. `ShownView` adds the scene of a counterexample. */
 export function explorationParts(exploration: ShownExploration, isLive: boolean): Parts {
-  const { kind, mark, headline, checked, facts, gaps } = tellExploration(exploration);
+  const { tone, mark, headline, checked, facts, gaps } = tellExploration(exploration);
   const found = exploration.verdict.kind === "illegal" ? exploration.verdict.counterexample : null;
   const hasScene = found !== null && found.execution !== null;
   const isSimulable = hasScene && found.loopsTo === null && canSimulate(found.execution);
@@ -27,7 +25,7 @@ export function explorationParts(exploration: ShownExploration, isLive: boolean)
     ? `This run breaks a rule after ${counted(found.steps.length - 1, "step")}.`
     : headline;
   return {
-    verdict: <Verdict tone={tones[kind]} verdict={mark} reason={loop ? `${reason} ${loop}` : reason} />,
+    verdict: <Verdict tone={tone} verdict={mark} reason={loop ? `${reason} ${loop}` : reason} />,
     picture: (!hasScene || gaps.length > 0) && (
       <div className="lc-inset">
         {found === null && <p>The search visited {counted(exploration.distinct, "state")}.</p>}

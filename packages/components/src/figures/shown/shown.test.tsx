@@ -49,7 +49,7 @@ describe("the frame", () => {
 describe("an exploration", () => {
   test("shows the result, what was checked, and what was not", () => {
     const text = textOf(served("exploration", explored));
-    expect(text).toContain("Holds. Every state within the bounds was seen");
+    expect(text).toContain("Untested. No property is violated, but “everybody is greeted” never happens.");
     expect(text).toContain("exhaustive within bounds (terms are at most 1)");
     expect(text).toContain("Distinct states 1,111");
     expect(text).toContain("Never reached: “everybody is greeted”.");

@@ -91,7 +91,7 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
   if (moves !== undefined)
     return { ...end, words: () => playWords(staging, change), ...(verdict && { stress: verdict }) };
   const isRepaired = violations.length === 0 && change.original.execution.violations.length > 0;
-  const stress = isRepaired ? { text: staging.t("nothingViolated"), tone: "good" as const } : verdict;
+  const stress = isRepaired ? { text: staging.t("nothingViolated"), tone: "neutral" as const } : verdict;
   return { ...end, words: () => differenceWords(staging, change.original), ...(stress && { stress }) };
 }
 

@@ -30,7 +30,7 @@ export type Step = Instant & {
   /** An emphasized sentence after the caption. */
   readonly stress?: {
     readonly text: string;
-    readonly tone: "bad" | "good" | "plain";
+    readonly tone: "bad" | "good" | "neutral" | "plain";
     readonly isUntranslated?: true;
   };
 };

@@ -5,7 +5,10 @@ import { readable } from "../../words/visible.ts";
 import type { Staging } from "../staging.ts";
 import type { Step } from "./steps.ts";
 
-/** The first failure, or else the sentences of all checks; undefined if the run has no results. */
+/**
+ * The first failure, or else the sentences of all checks; undefined if the run has no results. Passed checks are not good
+ * news, because a run in which nothing happens may pass them too.
+ */
 export function verdictOf(staging: Staging): Step["stress"] {
   const checks = staging.execution.appearance?.checks;
   if (checks === undefined) return undefined;
@@ -14,9 +17,9 @@ export function verdictOf(staging: Staging): Step["stress"] {
     return { text: inOneLanguage(() => `✗ ${checkWords(staging, failure.says)}`), tone: "bad" };
   // Other runs may break them, so their names would promise too much.
   if (staging.execution.appearance!.hasScenarios)
-    return { text: `✓ ${staging.t("holdsInThisRun")}`, tone: "good" };
+    return { text: `✓ ${staging.t("holdsInThisRun")}`, tone: "neutral" };
   const sentences = checks.map(({ sentence }) => asSentence(sentence));
-  return { text: `✓ ${readable(sentences.join(" "), 400)}`, tone: "good" };
+  return { text: `✓ ${readable(sentences.join(" "), 400)}`, tone: "neutral" };
 }
 
 /** A text that may repeat the failure of a check. */
