@@ -1,0 +1,3 @@
+function stampOf(seen: number, wallMs: number): number {
+  return Math.max(seen + 1, wallMs);
+}
