@@ -38,7 +38,10 @@ async function attack(cell: Cell, before: string, after: string): Promise<void> 
   await pressAttack(cell);
 }
 
-test("a hint, the solution, a win, two defeats and a repair @quick", async ({ course, page }) => {
+test("a hint, the solution, a win, two defeats, and a survival without praise @quick", async ({
+  course,
+  page,
+}) => {
   const addresses: string[] = [];
   page.on("request", (request) => addresses.push(request.url()));
   const game = await open(course, "loss");
@@ -73,23 +76,20 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await page.keyboard.press("ControlOrMeta+Enter");
   await expect(rowOf(game)).toContainText("Your code lost in two moves.");
   await expect(game.caption).toContainText("The opponent wins.");
-  await expect(code.locator.locator(".lc-repair-task")).toContainText("past two losses?");
+  await expect(code.locator.locator(".lc-repair-task")).toContainText("past any loss?");
   expect(await page.content()).not.toContain("one more copy");
   await code.button("Stuck?").click();
   await expect(helpOf(code)).toContainText("one more copy");
-  await code.button("Show the solution").click();
-  await expect(helpOf(code)).toContainText("+ const copies: number = 3;");
   await code.button("Stuck?").click();
   await attack(code, "number = 2", "number = 0");
   await expect(rowOf(game)).toContainText("Without faults, B must hear the news.");
   await attack(code, "number = 0", "number = 3");
-  await expect(rowOf(game)).toContainText(/Your repair held.*plays of this round.*The search finished/);
+  await expect(rowOf(game)).toContainText(
+    /found no attack.*the theorem still holds.*plays of this round.*The search finished/,
+  );
   await expect(rowOf(game).getByText("The search finished")).toBeHidden();
-  await expect(game.caption).toContainText("Your attack no longer works.");
   await page.reload();
-  await expect(markOf(game)).toHaveText("✓ Repaired");
-  await edit(code, "number = 3", "number = 2");
-  await expect(markOf(game)).toHaveText("✓ Repaired earlier");
+  await expect(markOf(game)).toHaveText("✓ Won");
 });
 
 onBadNetwork(
@@ -97,16 +97,12 @@ onBadNetwork(
   async ({ course, network }) => {
     const game = await open(course, "loss");
     const opponent = network.cut(/diagrams-opponent/);
-    const rules = network.cut('"atEnd","duty"');
     const code = course.cell("courier");
     await attack(code, "number = 1", "number = 3");
     await expect(rowOf(game)).toContainText("The search failed. This could not be loaded.");
     opponent.end();
     await pressAttack(code);
-    await expect(rowOf(game)).toContainText("The search failed. The page could not load the last check.");
-    rules.end();
-    await pressAttack(code);
-    await expect(rowOf(game)).toContainText("Your repair held.");
+    await expect(rowOf(game)).toContainText("The opponent found no attack.");
   },
 );
 

@@ -12,15 +12,12 @@ const repair = {
   wrong: [{ ...source("wrong"), feedback: "canary-feedback" }],
 };
 
-test.each([
-  [false, ["hint", "solution", "explanation"]],
-  [true, ["hint"]],
-])("if the exercise that a game uses is graded: %s, the site has only %j", (isGraded, published) => {
-  const opening = { repairs: [repair], exercises: [{ isGraded, usedBy: ["game"] }] };
+test("the site has only the hints of a round", () => {
+  const opening = { repairs: [repair], exercises: [] };
   const [{ content }] = repairAssets({ opening, parts: [] });
   expect(
     Buffer.from(content)
       .toString()
       .match(/(?<=canary-)\w+/g),
-  ).toEqual(published);
+  ).toEqual(["hint"]);
 });

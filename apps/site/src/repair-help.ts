@@ -1,19 +1,14 @@
 /** Everything that the site publishes of stored repairs. Each round has a file of its own, which "Stuck?" loads. */
 import type { RepairHelp } from "@lightcone/components";
-import { hasSecretRepair, type LessonIR } from "@lightcone/mdx";
+import type { LessonIR } from "@lightcone/mdx";
 import type { LessonRepair } from "@lightcone/mdx/repair";
 import { type Asset, assetOf } from "@lightcone/mdx/load";
 import { assetAddress } from "./assets.ts";
 import type { ReadCourse } from "./content.ts";
 import { asideHtml } from "./exercise-data.ts";
 
-function helpAsset(lesson: LessonIR, { game, file, hints, solution, explanation }: LessonRepair): Asset {
-  const isSecret = hasSecretRepair(lesson, game);
-  const help: RepairHelp = {
-    hintsHtml: hints.map((hint) => asideHtml(hint, file, lesson)),
-    ...(solution && !isSecret && { solution: solution.text }),
-    ...(explanation && !isSecret && { explanationHtml: asideHtml(explanation.text, file, lesson) }),
-  };
+function helpAsset(lesson: LessonIR, { file, hints }: LessonRepair): Asset {
+  const help: RepairHelp = { hintsHtml: hints.map((hint) => asideHtml(hint, file, lesson)) };
   return assetOf(JSON.stringify(help), "json");
 }
 

@@ -88,10 +88,12 @@ runOf(like).drawn({
     missed: () => "Every confirmed like is counted.",
     solution: ["Ann likes", "Bob likes @20ms"],
     duty: { text: "A like must count.", play: ["Ann likes"], atEnd: ({ states }) => states.db?.likes === 1 },
-    repair: { text: "Count every like.", cell: "counter" },
+    repair: { text: "Count every like.", cell: "counter", proof: "the-proof" },
   },
 });
 \`\`\`
+
+## The proof
 
 <Exercise id="count" title="Count every like">
 
@@ -126,7 +128,5 @@ export const likesCourse = {
   "likes/exercises/count/start.ts": naive("myLike"),
   "likes/exercises/count/solution.ts": careful("myLike"),
   "likes/exercises/count/test.ts": test,
-  "likes/repairs/game/solution.ts": careful(),
-  "likes/repairs/game/right-with-jitter.ts": careful("like", randomWait),
   "likes/repairs/game/wrong-random-wait.ts": `/** A wait only makes the race rarer. */\n${naive("like", randomWait)}`,
 };

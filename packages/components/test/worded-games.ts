@@ -22,7 +22,7 @@ const found = (kind, moves, setting = { ms: 1, on: false }) => ({
 });
 function survived(search = {}, plays = 4, hasAllSettings = true) {
   const tried = { buttons: { plays, moves: 2 }, everything: { plays, moves: 1 } };
-  const usual = { tried, moves: 2, isFinished: true, hasDuty: true, hasTriedSolution: true, horizonMs: 200 };
+  const usual = { tried, moves: 2, isFinished: true, hasTriedSolution: true, horizonMs: 200 };
   return { kind: "survived", settings: 1, hasAllSettings, searches: [{ ...usual, ...search }] };
 }
 const findings = [
@@ -39,17 +39,10 @@ const findings = [
   { ...survived(), otherSeeds: 7 },
   survived({}, 0),
   survived({ isFinished: false }, 4, false),
-  survived({ hasDuty: false }),
   survived({ impossibleMove: "Z" }),
   survived({ events: { spent: 5, limit: 9 } }),
 ];
-const goals = [
-  {},
-  { hasChecks: true },
-  { solution: ["Z"] },
-  { repair: { proof: "p" } },
-  { repair: { exercise: "e" } },
-];
+const goals = [{}, { repair: { proof: "p" } }, { repair: { exercise: "e" } }];
 
 let execution;
 

@@ -40,6 +40,6 @@ export {
   publishedCode,
   publishedSolution,
 } from "./model/lesson-code.ts";
-export { hasSecretRepair, usesHiddenSolution } from "./model/published.ts";
+export { usesHiddenSolution } from "./model/published.ts";
 export { isIncluded, type Reuse } from "./model/reuse.ts";
 export { writtenProblemsOf } from "./course/written-problems.ts";

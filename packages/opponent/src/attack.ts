@@ -9,7 +9,7 @@ import {
   type Turn,
 } from "@lightcone/diagrams/game";
 import type { Goal, Run } from "@lightcone/simulation";
-import { checkDuty, getDuty } from "./duty.ts";
+import { checkDuty } from "./duty.ts";
 import { createGame, type Game, type Observer } from "./game.ts";
 import { enumeratePlays, measurePlay, type MoveSet } from "./plays.ts";
 import { findReachedLimit, type RunLimit } from "./run-limits.ts";
@@ -61,8 +61,6 @@ export type Attack =
       /** If a search with checks has too many plays to finish: how deep it is complete, and the plays that seeds then chose. */
       readonly seeded?: SearchExtent;
       readonly hasTriedSolution: boolean;
-      /** Without a duty, survival says little, because the code may do nothing. */
-      readonly hasDuty: boolean;
       /** How long a run went on after a first move. */
       readonly horizonMs: number;
       /** The work on the attacks that a second round lists, if it lists any. */
@@ -147,7 +145,6 @@ export function attack(
     moves,
     isFinished: tried.everything.moves === moves,
     hasTriedSolution: solved.problem === null && solved.script.length > 0,
-    hasDuty: getDuty(run) !== undefined,
     horizonMs: horizonOf(game.start) / 1_000,
   };
 }

@@ -1,4 +1,4 @@
-/** Code that does nothing breaks no rule. A goal's duty says what it must do all the same. */
+/** Code that does nothing breaks no rule. In a round with a proof, the goal's duty says what it must do all the same. */
 import { outcomeOf, type Turn } from "@lightcone/diagrams/game";
 import type { Goal, Run } from "@lightcone/simulation";
 import { createGame, type Observer } from "./game.ts";
@@ -12,7 +12,7 @@ export type DutyFailure = {
 
 export function getDuty({ protocol }: Run): Goal<unknown>["duty"] {
   const goal = protocol.picture?.goal;
-  return typeof goal === "object" ? goal.duty : undefined;
+  return typeof goal === "object" && goal.repair?.proof !== undefined ? goal.duty : undefined;
 }
 
 /** The play after which the code has not done its duty; null if it has, or if the goal names none. */

@@ -1,4 +1,4 @@
-/** Decides whether a search that found no attack was complete. The page and `check` share this judgment. */
+/** Says why a search that found no attack proves nothing. Only an exercise says that a repair is right. */
 import { gameMessages, translator, type Translator } from "@lightcone/base";
 import type { StoredGoal } from "@lightcone/simulation/parts";
 import type { Survived } from "./search-game.ts";
@@ -12,21 +12,19 @@ export const countPlays = ({ searches }: Survived, moveSet: "buttons" | "everyth
 const countAllPlays = (survived: Survived) =>
   countPlays(survived, "buttons") + countPlays(survived, "everything");
 
-/** Why surviving this search says too little; null if it tried all that the game asks for. */
+/** The most specific reason why surviving this search says too little. */
 export function explainInconclusive(
   survived: Survived,
-  { repair, solution, hasChecks }: StoredGoal,
+  { repair }: StoredGoal,
   t = translator(gameMessages),
-): string | null {
+): string {
   if (repair?.exercise !== undefined) return t("exerciseDecides");
   if (repair?.proof !== undefined) return explainTheorem(survived, t);
   if (countAllPlays(survived) === 0 && survived.settings === 1) return t("noMovePossible");
   const [impossible] = survived.searches.flatMap(({ impossibleMove }) => impossibleMove ?? []);
   if (impossible !== undefined) return t("impossibleAttack", { move: impossible });
-  if (!survived.searches.every(({ hasDuty }) => hasDuty)) return t("noDuty");
   const isThorough = survived.searches.every((search) => search.isFinished || search.seeded !== undefined);
-  if (!isThorough || !survived.hasAllSettings) return t("longerSearch");
-  return (repair ?? solution ?? hasChecks) ? null : t("originalUntried");
+  return t(isThorough && survived.hasAllSettings ? "provesNothing" : "longerSearch");
 }
 
 /** If no repair can exist, code survives only because of what the game leaves out. */

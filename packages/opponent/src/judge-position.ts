@@ -1,18 +1,17 @@
 /** Reads the outcome of a play. */
 import { movesIn, outcomeOf, type Position } from "@lightcone/diagrams/game";
 import type { Counterexample } from "./attack.ts";
-import { findFailedDuty, listFailedChecks } from "./round-plays.ts";
+import { findComplaint, listFailedChecks } from "./round-plays.ts";
 import { findReachedLimit } from "./run-limits.ts";
 
 /** Null if the code has done its job. */
-export function judgePosition(position: Position, duty = findFailedDuty(position)): Counterexample | null {
+export function judgePosition(position: Position): Counterexample | null {
   const { execution, thrown } = position;
   const outcome = outcomeOf(position);
   const limit = findReachedLimit(execution);
   if (outcome !== "open" && outcome !== "out of moves")
     return { kind: outcome, ...describePlay(position), ...(thrown && { thrown }), ...(limit && { limit }) };
-  if (execution.appearance?.failedOptions?.includes("missed"))
-    return { kind: "unjudged", ...describePlay(position) };
+  const duty = findComplaint(position);
   return duty === undefined ? null : { kind: "idle", duty, ...describePlay(position) };
 }
 

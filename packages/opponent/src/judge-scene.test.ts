@@ -258,7 +258,7 @@ describe("the mark", () => {
     ]);
     const question = { run: 0, searches: 1, checksDuty: true, prefersSolution: false };
     const survived = { searches: [answerAttack([run], question, meter)], settings: 1, hasAllSettings: true };
-    expect(explainInconclusive(survived, executionOf(run).appearance.goal)).toBeNull();
+    expect(explainInconclusive(survived, executionOf(run).appearance.goal)).toContain("proves nothing");
   });
 
   test("an unanswered request that fails a check ends the search before any case", () => {
@@ -325,11 +325,11 @@ describe("the game", () => {
     });
   });
 
-  test("an attack names the case in which it wins, and a repair needs no duty", () => {
+  test("an attack names the case in which it wins, and finding none proves nothing", () => {
     expect(answerAttack([game(oneKey)], question, meter)).toMatchObject({ kind: "idle", case: 0, turns: [] });
     const searches = [answerAttack([game()], question, meter)];
     const survived = { kind: "survived", searches, settings: 1, hasAllSettings: true };
-    expect(explainInconclusive(survived, executionOf(game()).appearance.goal)).toBeNull();
+    expect(explainInconclusive(survived, executionOf(game()).appearance.goal)).toContain("proves nothing");
   });
 });
 

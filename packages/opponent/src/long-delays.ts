@@ -8,7 +8,7 @@ import { attackRepair } from "./round.ts";
 import { type Plan, resolveGoal, type RoundRules } from "./round-rules.ts";
 import type { OpponentMove } from "./schedule-move.ts";
 
-/** The limit of the work for a repair in a cell, in events. This search can only refute, so it need not finish. */
+/** The limit of the work for edited code, in events. This search can only refute, so it need not finish. */
 const LONG_DELAYS_EFFORT = 60_000;
 
 export const USUAL_LONGEST_DELAY_MS = 600_000;
@@ -18,7 +18,7 @@ const SHORTER_DELAY_MS = 10_000;
 
 type Options = { readonly meter: Observer; readonly effort?: number | undefined };
 
-/** For a repair in a cell: the result of the usual search, unless a long delay refutes code that has survived it. */
+/** For edited code: the result of the usual search, unless a long delay refutes code that has survived it. */
 export function continueWithLongDelays(usual: Attack, run: Run, options: Options): Attack {
   const rules = usual.kind === "survived" ? readLongDelayRules(run, new Demands()) : null;
   if (usual.kind !== "survived" || rules === null) return usual;
@@ -33,7 +33,7 @@ export function continueWithLongDelays(usual: Attack, run: Run, options: Options
   };
 }
 
-/** Null if there are no such delays. A repair may give up after one, so it has no duties here. */
+/** Null if there are no such delays. A repair may give up after one, so it has no duty here. */
 export function readLongDelayRules(run: Run, demands: Demands): RoundRules | null {
   const given = resolveGoal(run);
   // Without a baseline, only the author knows whether any code can survive them.
@@ -58,8 +58,6 @@ export function readLongDelayRules(run: Run, demands: Demands): RoundRules | nul
   return {
     goal,
     plans: planLongDelays(listAllowedMoves(run, goal), long, getSearchDepth(given)),
-    always: [],
-    scripted: [],
     hasChecks: run.protocol.picture?.checks !== undefined,
     listsAttacks: false,
     hasLongDelays: true,

@@ -12,6 +12,7 @@ const duty = {
   play: ["write"],
   atEnd: ({ history }) => history.at(-1).kind === "ok",
 };
+const repair = { text: "Repair it.", proof: "why" };
 const edited = (handlers, rules = {}) =>
   simulate({ ...game.protocol, ...handlers }, { nodes: 2, model }).drawn({
     goal: { ...goal, faults: {}, ...rules },
@@ -39,11 +40,10 @@ test("it uses menus and earlier steps if buttons are not enough", () => {
 });
 
 test("it says how far it has come", () => {
-  const safe = edited({}, { moves: 2, duty });
+  const safe = edited({}, { moves: 2, duty, repair });
   expect(attack(safe)).toMatchObject({
     kind: "survived",
     isFinished: true,
-    hasDuty: true,
     tried: { buttons: { plays: 11, moves: 2 } },
   });
   expect(attack(safe, { effort: 300 })).toMatchObject({
@@ -53,7 +53,7 @@ test("it says how far it has come", () => {
 });
 
 test("code that survives by doing nothing has not won", () =>
-  expect(attack(edited({ onRequest: (value) => [value] }, { moves: 2, duty }))).toMatchObject({
+  expect(attack(edited({ onRequest: (value) => [value] }, { moves: 2, duty, repair }))).toMatchObject({
     kind: "idle",
     duty: duty.text,
     script: ["write"],

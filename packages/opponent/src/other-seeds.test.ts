@@ -28,7 +28,6 @@ function game(again, goal = {}, { draws = true, loss = 0 } = {}) {
       faults: {},
       horizonMs: 200,
       atEnd: ({ states }) => !states.B,
-      duty: { text: "B must hear.", atEnd: ({ states }) => states.B },
       repair: { text: "Repair it." },
       ...goal,
     },
@@ -70,8 +69,8 @@ test.each([
 });
 
 test("another seed can make the code fail a duty, or throw", async () => {
-  const duties = [{ text: "Try again.", play: ["Lose"], atEnd: ({ states }) => states.B }];
-  const dutyFailure = await search(game(mostly, { atEnd: () => false, ...round({ duties }) }));
+  const duty = { text: "Try again.", play: ["Lose"], atEnd: ({ states }) => states.B };
+  const dutyFailure = await search(game(mostly, { atEnd: () => false, duty, ...round({ proof: "why" }) }));
   expect(dutyFailure.finding).toMatchObject({
     kind: "idle",
     duty: "Try again.",
@@ -87,7 +86,7 @@ test("right code keeps the searches and the verdict of its own seed", async () =
   const withoutDraws = await search(game(always, round(), { draws: false }));
   expect(finding.otherSeeds).toBe(105);
   expect(finding.searches).toMatchObject(withoutDraws.finding.searches);
-  expect(explainInconclusive(finding, run.protocol.picture.goal)).toBeNull();
+  expect(explainInconclusive(finding, run.protocol.picture.goal)).toContain("proves nothing");
 });
 
 test("a play that cannot be judged refutes nothing", async () => {

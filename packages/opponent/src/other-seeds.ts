@@ -104,9 +104,7 @@ function runTrial(
     if (!checksDuty) return attack(run, { meter, effort, checksDuty });
     const rules = readRoundRules(run, demands);
     const usual =
-      rules === null
-        ? attack(run, { meter, effort })
-        : attackRepair(run, rules, { meter, effort, beginsWithDuties: true });
+      rules === null ? attack(run, { meter, effort }) : attackRepair(run, rules, { meter, effort });
     return usual && !demands ? continueWithLongDelays(usual, run, { meter, effort }) : usual;
   } catch (error) {
     if (error instanceof Mistake) return null;

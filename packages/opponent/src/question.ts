@@ -19,7 +19,7 @@ export type AttackQuestion = {
   readonly run: number;
   /** The number of searches that share the usual effort. */
   readonly searches: number;
-  /** Whether the code is judged as a repair: by its duties, and by the attacks that its second round lists. */
+  /** Whether the code is judged as a repair: by its checks or its duty, and by the attacks that its second round lists. */
   readonly checksDuty: boolean;
   /** Whether the author's solution, if it wins, is the answer even though a shorter play may exist. */
   readonly prefersSolution: boolean;
@@ -69,7 +69,6 @@ const isAttack = oneOf({
     isFinished: isBoolean,
     seeded: orAbsent(isSearchExtent),
     hasTriedSolution: isBoolean,
-    hasDuty: isBoolean,
     horizonMs: Number.isFinite,
     events: orAbsent(record({ spent: isCount, limit: isCount })),
     impossibleMove: orAbsent(isText),

@@ -4,7 +4,6 @@ import {
   horizonOf,
   movesIn,
   objectionTo,
-  outcomeOf,
   type Position,
   type Turn,
 } from "@lightcone/diagrams/game";
@@ -12,7 +11,7 @@ import { draw, Mistake, type Run, stream } from "@lightcone/simulation";
 import { isLive, type StoredMove } from "@lightcone/simulation/parts";
 import { createGame, type Game, type Observer } from "./game.ts";
 import { measurePlay, measureRun } from "./plays.ts";
-import type { Duty, Plan, RoundRules } from "./round-rules.ts";
+import type { Plan, RoundRules } from "./round-rules.ts";
 import { type ScheduledMove, scheduleMove, shortenFault } from "./schedule-move.ts";
 import { settle, type SettleLimits } from "./settle.ts";
 
@@ -33,9 +32,9 @@ const FORECAST_BASIS = 5;
 /** A play in the queue, with the remaining turns of the plans that begin with it. */
 type Branch = { readonly turns: readonly Turn[]; readonly plans: readonly Plan[]; readonly isPlain: boolean };
 
-/** The text of the first duty or check that a position of `RoundPlays` fails. */
-export function findFailedDuty({ execution: { appearance } }: Position): string | undefined {
-  return appearance?.goal?.missed ?? appearance?.checks?.find(({ failure }) => failure)?.failure?.says;
+/** The complaint of the first check that fails. */
+export function findComplaint({ execution }: Position): string | undefined {
+  return execution.appearance?.checks?.find(({ failure }) => failure)?.failure?.says;
 }
 
 /** The indexes of the checks that fail. */
@@ -73,9 +72,9 @@ export class RoundPlays {
     this.rules = rules;
     this.meter = meter;
     this.hasClocks = run.options.model.clocks.kind !== "none";
-    const hasOnlyChecks = rules.hasChecks && rules.goal.atEnd === undefined && rules.always.length === 0;
+    const hasOnlyChecks = rules.hasChecks && rules.goal.atEnd === undefined;
     this.endsWhenQuiescent = hasOnlyChecks && isLive(run.protocol);
-    this.judged = this.createJudgingGame(rules.always);
+    this.judged = this.createJudgingGame();
   }
 
   /** The run without a move. */
@@ -100,28 +99,12 @@ export class RoundPlays {
     const { hasClocks, endsWhenQuiescent } = this;
     const short = this.judged.after(turns);
     const long = settle(this.judged, short, limits, { hasClocks, endsWhenQuiescent });
-    if (listFailedChecks(long).length > 0) return this.confirmFailure(short, long);
-    // If a run never ends, its beginning shows a failure in fewer steps.
-    const bothFail = findFailedDuty(long) !== undefined && findFailedDuty(short) !== undefined;
-    return bothFail && long.execution.total >= limits.events ? short : long;
+    return listFailedChecks(long).length > 0 ? this.confirmFailure(short, long) : long;
   }
 
   /** The run up to the end of this turn, whether or not it has settled. */
   stopAt(turn: Turn): Position {
     return this.judged.after([turn]);
-  }
-
-  /** The outcome of a duty's own play. It is not complete if a move was impossible. */
-  scripted({ duty, moves }: RoundRules["scripted"][number]): { position: Position; isComplete: boolean } {
-    let { turns } = this.after([]);
-    for (const move of moves) {
-      const [next] = this.enumerateOutcomes(this.viewed.after(turns), move, true);
-      if (next === undefined) break;
-      turns = next.turns;
-      if (outcomeOf(next) === "won") break;
-    }
-    const game = this.createJudgingGame([duty, ...this.rules.always]);
-    return { position: game.after(turns), isComplete: movesIn(turns).length === moves.length };
   }
 
   /** The outcome after each move of each attack, those with fewer moves first. */
@@ -247,13 +230,10 @@ export class RoundPlays {
     }
   }
 
-  /** One pass judges both the goal and the duties, because `missed` names the duty that fails. */
-  private createJudgingGame(duties: readonly Duty[]): Game {
-    const missed: RoundRules["goal"]["missed"] = (end) => duties.find((duty) => !duty.atEnd(end))?.text;
-    const { repair: _repair, ...goal } = this.rules.goal;
-    return this.createCountingGame(
-      this.run.drawn({ view: () => ({}), label: () => "", goal: { ...goal, missed } }),
-    );
+  /** A verdict needs no views, labels or captions. */
+  private createJudgingGame(): Game {
+    const { repair: _repair, duty: _duty, missed: _missed, ...goal } = this.rules.goal;
+    return this.createCountingGame(this.run.drawn({ view: () => ({}), label: () => "", goal }));
   }
 
   private createCountingGame(run: Run): Game {

@@ -1,4 +1,4 @@
-/** Reads what the opponent of a second round may do, and what a repair must achieve. */
+/** Reads what the opponent of a second round may do. */
 import { type Goal, Mistake, type Run } from "@lightcone/simulation";
 import { goalWithChecks, type StoredMove } from "@lightcone/simulation/parts";
 import { storedMove } from "@lightcone/simulation/stored-move";
@@ -7,17 +7,12 @@ import { getSearchDepth } from "./attack.ts";
 import { Demands } from "./demands.ts";
 import type { OpponentMove } from "./schedule-move.ts";
 
-export type Duty = NonNullable<NonNullable<Goal<unknown>["repair"]>["duties"]>[number];
-
 /** For each turn of an attack, the moves to choose from. */
 export type Plan = readonly (readonly OpponentMove[])[];
 
 export type RoundRules = {
   readonly goal: Goal<unknown>;
   readonly plans: readonly Plan[];
-  /** The duties of all plays, and those that have a play of their own. */
-  readonly always: readonly Duty[];
-  readonly scripted: readonly { readonly duty: Duty; readonly moves: readonly StoredMove[] }[];
   readonly hasChecks: boolean;
   /** Whether the author has listed the attacks, each of which must then be possible. */
   readonly listsAttacks: boolean;
@@ -33,7 +28,7 @@ export function readRoundRules(run: Run, demands = new Demands()): RoundRules | 
   const goal = resolveGoal(run);
   if (goal?.repair?.attacks === undefined)
     return hasChecks ? deriveRulesFromChecks(run, goal, demands) : null;
-  const { attacks, moves, duties = [] } = goal.repair;
+  const { attacks, moves } = goal.repair;
   const known = Object.entries({ ...picture.moves, ...moves }).map(([name, move]) => storedMove(name, move));
   function requireMove(wanted: string): StoredMove {
     const move = known.find(({ name }) => name === wanted);
@@ -45,10 +40,6 @@ export function readRoundRules(run: Run, demands = new Demands()): RoundRules | 
   return {
     goal,
     plans: attacks.map((attack) => attack.map((names) => [names].flat().map(requireMove))),
-    always: duties.filter(({ play }) => play === "any"),
-    scripted: duties.flatMap((duty) =>
-      duty.play === "any" ? [] : { duty, moves: (duty.play ?? []).map(requireMove) },
-    ),
     hasChecks,
     listsAttacks: true,
     demands,
@@ -72,7 +63,7 @@ export function overrideRules(run: Run, rules: OtherRules | undefined): Run {
 
 /** The opponent has the reader's moves, in any order. Without a goal it has none. */
 function deriveRulesFromChecks(run: Run, goal: Goal<unknown> | undefined, demands: Demands): RoundRules {
-  const rules = { always: [], scripted: [], hasChecks: true, listsAttacks: false, demands };
+  const rules = { hasChecks: true, listsAttacks: false, demands };
   if (goal === undefined) return { ...rules, goal: { text: "" }, plans: [] };
   const choices = listAllowedMoves(run, goal);
   // Each turn begins with another move, so that two customers are tried before the same one twice.

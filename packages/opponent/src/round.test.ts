@@ -45,6 +45,7 @@ function shop({ Copy, Ack, clocks, network, ...handlers } = {}, repair = {}) {
       duty: { text: "Confirm.", play: ["order"], atEnd: isConfirmed },
       repair: {
         text: "Repair it.",
+        proof: "why",
         moves: {
           cut: { cut: ["A", "B"] },
           lose: { lose: "*" },
@@ -75,7 +76,7 @@ test.each([
   ["waits", {}],
   ["retries forever", retrying(Infinity, 200)],
 ])("a repair that %s survives a finished search", (_, handlers) =>
-  expect(judge(shop(handlers))).toMatchObject({ kind: "survived", isFinished: true, hasDuty: true }),
+  expect(judge(shop(handlers))).toMatchObject({ kind: "survived", isFinished: true }),
 );
 
 test.each([
@@ -117,24 +118,13 @@ test("a move can come after a long silence", () => {
   expect(judge(shop({ clocks: perfectClocks, Copy }, { attacks: [["order"]] })).kind).toBe("won");
 });
 
-test.each([
-  [{ play: ["cut", "order"], atEnd: isConfirmed }, ["cut", "order"]],
-  [{ play: ["cut", "cut"], atEnd: () => true }, ["cut"]],
-  [{ play: "any", atEnd: ({ faults }) => faults[0]?.kind !== "pause" }, ["order", "stall"]],
-])("the failed duty %j is named alone, with its play", (failing, moves) => {
-  const duties = [
-    { text: "Holds.", play: "any", atEnd: () => true },
-    { text: "Fails.", ...failing },
-  ];
-  const { duty, turns } = judge(shop({}, { duties }));
-  expect([duty, turns.map(({ name }) => name)]).toEqual(["Fails.", moves]);
-});
-
-test("doing nothing, a duty that throws and an unfinished search are no success", () => {
+test("doing nothing and an unfinished search are no success", () => {
   expect(judge(shop({ onRequest: (state) => [state] })).duty).toBe("Confirm.");
-  expect(judge(shop({}, { duties: [{ text: "Throws.", atEnd: (end) => end.a.b }] })).kind).toBe("unjudged");
   expect(attackRepair(shop(), readRoundRules(shop()), { effort: 300 }).isFinished).toBe(false);
 });
+
+test("a duty counts only in a round with a proof", () =>
+  expect(judge(shop({ onRequest: (state) => [state] }, { proof: undefined })).kind).toBe("survived"));
 
 function explainSearch(run) {
   const survived = { searches: [judge(run)], settings: 1, hasAllSettings: true };
@@ -145,7 +135,7 @@ test.each([
   ["reboot", { failures: crashRecovery({ f: 0 }) }, {}],
   ["typo", {}, { moves: { typo: { lose: "Cpoy" } }, attacks: [["order", "typo"]] }],
   ["b", {}, { moves: { a: { crash: "A" }, b: { crash: "B" } }, attacks: [["b"], ["a", "b"]] }],
-])("the impossible move %s withholds the mark", (move, network, repair) =>
+])("the impossible move %s is named", (move, network, repair) =>
   expect(explainSearch(shop({ network }, repair))).toContain(`needs the move “${move}”`),
 );
 
@@ -154,17 +144,21 @@ test("an attack may run out of messages, or have a choice that is used up", () =
     ["order", "lose", "lose", "lose", "lose"],
     ["cut", ["cut", "order"]],
   ];
-  expect(explainSearch(shop({}, { attacks }))).toBeNull();
+  expect(explainSearch(shop({}, { attacks }))).toContain("proves nothing");
 });
 
 test("a picture stores none of the opponent's rules", () =>
-  expect(createGame(shop()).start.execution.appearance.goal.repair).toEqual({ text: "Repair it." }));
+  expect(createGame(shop()).start.execution.appearance.goal.repair).toEqual({
+    text: "Repair it.",
+    proof: "why",
+  }));
 
 test.each([
   [{ attacks: [["oder"]] }, "unknown move “oder”"],
   [{ attacks: [] }, "at least one"],
   [{ attacks: [["order", []]] }, "at least one"],
   [{ attacks: undefined }, "add attacks"],
+  [{ duties: [] }, "duties"],
 ])("a review refuses the rules %j", (repair, message) =>
   expect(() => answerReview([shop({}, repair)], { share: 0 }, meter)).toThrow(message),
 );

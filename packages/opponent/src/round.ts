@@ -1,4 +1,4 @@
-/** Judges a repair by the attacks and the duties of its second round. */
+/** Judges a repair by the attacks of its second round. */
 import { goalOf, horizonOf, type Position } from "@lightcone/diagrams/game";
 import type { Run } from "@lightcone/simulation";
 import {
@@ -16,7 +16,7 @@ import { serializeEdits } from "./name-move.ts";
 import { hasUnansweredRequest, outlastsPatience } from "./patience.ts";
 import { findFailingBeginning, isEndless } from "./plain-run.ts";
 import { measureRun } from "./plays.ts";
-import { findFailedDuty, RoundPlays } from "./round-plays.ts";
+import { RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
 import { followScript } from "./script.ts";
 
@@ -26,15 +26,10 @@ const ROUND_EFFORT = 2_000_000;
 /** A win teaches more than a failed duty, so the search goes on for this many events after one. */
 const EFFORT_FOR_A_WIN = 40_000;
 
-type RoundOptions = Pick<AttackOptions, "meter" | "effort"> & {
-  /** For a search that is too short to get through the attacks, which otherwise come first. */
-  readonly beginsWithDuties?: boolean;
-};
-
 export function attackRepair(
   run: Run,
   rules: RoundRules,
-  { meter, effort = ROUND_EFFORT, beginsWithDuties = false }: RoundOptions = {},
+  { meter, effort = ROUND_EFFORT }: Pick<AttackOptions, "meter" | "effort"> = {},
 ): Attack {
   let plays = 0;
   const progress = reportProgress(meter, () => plays);
@@ -43,7 +38,7 @@ export function attackRepair(
   if (withoutMoves !== null) return withoutMoves;
   let dutyFailure: Counterexample | null = null;
   let limit = effort;
-  for (const counterexample of round.runTrials(beginsWithDuties)) {
+  for (const counterexample of round.runTrials()) {
     plays = round.plays;
     if (counterexample !== null && counterexample.kind !== "idle") return counterexample;
     dutyFailure ??= counterexample;
@@ -118,26 +113,23 @@ export class Round {
   }
 
   /** The result of each play. */
-  *runTrials(beginsWithDuties = false): Generator<Counterexample | null> {
+  *runTrials(): Generator<Counterexample | null> {
     if (!this.hasTrials) return;
     const { listsAttacks } = this.rules;
     if (listsAttacks) yield this.trySolution();
     const dutyFailure = checkDuty(this.run, this.meter);
     yield dutyFailure && { kind: "idle", ...dutyFailure };
-    if (beginsWithDuties) yield* this.tryDuties();
     for (const position of this.played.attacks()) {
       this.plays++;
       yield this.judge(position);
     }
-    if (!beginsWithDuties) yield* this.tryDuties();
     // The attacks that checks imply include the moves of the solution, and may do with fewer.
     if (!listsAttacks && this.rules.goal.solution !== undefined) yield this.trySolution();
   }
 
-  /** For a search that cannot finish: the result of each trial that the author has written, and then of attacks by fixed seeds. */
+  /** For a search that cannot finish: the result of the solution, and then of attacks by fixed seeds. */
   *runSeededTrials(effort: number): Generator<Counterexample | null> {
     const limit = this.spent + effort;
-    yield* this.tryDuties();
     if (this.rules.goal.solution !== undefined) yield this.trySolution();
     const tried = new Set<string>();
     for (let seed = 1; seed <= effort / measureRun(0) && this.spent < limit; seed++)
@@ -151,7 +143,7 @@ export class Round {
   }
 
   reportSurvival(isFinished: boolean, limit: number, seeded?: SearchExtent): Survival {
-    const { goal, plans, always, scripted, hasChecks, listsAttacks } = this.rules;
+    const { plans, listsAttacks } = this.rules;
     const impossible = (isFinished || seeded) && listsAttacks && this.played.findImpossibleMove();
     return {
       kind: "survived",
@@ -160,7 +152,6 @@ export class Round {
       isFinished,
       ...(seeded && { seeded }),
       hasTriedSolution: this.hasTriedSolution,
-      hasDuty: hasChecks || goal.duty !== undefined || always.length + scripted.length > 0,
       horizonMs: horizonOf(this.played.start) / 1_000,
       events: { spent: this.spent, limit },
       ...(impossible && { impossibleMove: impossible.name }),
@@ -187,12 +178,5 @@ export class Round {
     const { position, script, problem } = followScript(game, goalOf(game.start)?.solution ?? []);
     this.hasTriedSolution = problem === null && script.length > 0;
     return this.judge(this.played.after(position.turns));
-  }
-
-  private *tryDuties(): Generator<Counterexample | null> {
-    for (const scripted of this.rules.scripted) {
-      const { position, isComplete } = this.played.scripted(scripted);
-      yield judgePosition(position, isComplete ? findFailedDuty(position) : scripted.duty.text);
-    }
   }
 }

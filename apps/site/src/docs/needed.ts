@@ -1,4 +1,3 @@
-import { hasSecretRepair } from "@lightcone/mdx";
 import { successorsOfGuide } from "@lightcone/mdx/moved-guides";
 import type { ReadCourse } from "../content.ts";
 import { guideGroups } from "./groups.ts";
@@ -21,10 +20,7 @@ export function neededDocs({
   const texts = JSON.stringify([
     lessons.map(({ body, exercises, repairs = [] }) => [
       body,
-      repairs.map(({ game, hints, explanation }) => [
-        hints,
-        hasSecretRepair({ exercises }, game) ? "" : explanation?.text,
-      ]),
+      repairs.map(({ hints }) => hints),
       exercises.map(({ start, hints, isGraded, explanation }) => [
         start.text,
         hints,

@@ -40,7 +40,6 @@ const game = `spread(2).drawn({
     atEnd: ({ states }) => states.A!.heard === 1,
     won: () => "A knows it.",
     solution: ["Tell"],
-    duty: { text: "A must hear.", play: ["Tell"], atEnd: ({ states }) => states.A!.heard > 0 },
   },
 });`;
 

@@ -52,7 +52,10 @@ const solved = { "game/solution.ts": sending(2) };
 const runners: Runner[] = [];
 afterAll(() => Promise.all(runners.map((runner) => runner.end())));
 
-async function errorsOf(files: Record<string, string>, { round = 'cell: "plan"', ...options } = {}) {
+async function errorsOf(
+  files: Record<string, string>,
+  { round = 'cell: "plan", proof: "the-proof"', ...options } = {},
+) {
   const { folder, open } = courseWith({
     "course.json": JSON.stringify(table),
     [entry.path]: lessonWith(round),
@@ -64,69 +67,44 @@ async function errorsOf(files: Record<string, string>, { round = 'cell: "plan"',
   return problems.filter(({ severity }) => severity !== "warning").map(formatProblem);
 }
 
-test("right repairs hold, and wrong ones lose or fail the duty", async () => {
-  const files = {
-    ...solved,
-    "game/right-three.ts": sending(3),
-    "game/wrong-one.ts": sending(1),
-    "game/wrong-none.ts": sending(0),
-  };
-  expect(await errorsOf(files)).toEqual([]);
-});
+test("wrong repairs lose or fail the duty", async () =>
+  expect(await errorsOf({ "game/wrong-one.ts": sending(1), "game/wrong-none.ts": sending(0) })).toEqual([]));
 
 test("a folder `repairs` may have another use", async () =>
   expect(await errorsOf({ "notes.md": "# Repairs", "pictures/tree.svg": "" })).toEqual([]));
 
 test.each([
-  [{ "game/solution.ts": sending(1) }, /does not pass.*loses to \["Tell", "Lose/s],
-  [
-    { "game/right-none.ts": sending(0) },
-    /right-none.ts.*In the play \["Tell"\], it fails the duty: B must hear/s,
-  ],
+  [solved, /solution.ts.*no repair exists/s],
+  [{ "game/right-three.ts": sending(3) }, /right-three.ts.*no repair exists/s],
   [{ "game/wrong-two.ts": sending(2) }, /wrong-two.ts.*survives the opponent/s],
   [{ "game/wrong-typo.ts": sending("") }, /cannot be judged.*Line 2 of `plan`/s],
   [{ "game/wrong-throws.ts": sending(-1) }, /cannot be judged.*The code throws/s],
   [{ "game/wrong-empty.ts": "/** Nothing. */" }, /cannot be judged.*uses nothing/s],
   [{ "game/wrong-one.ts": "const copies = 1;" }, /why the repair is wrong/],
   [{ "game/hint.md": "More." }, /Rename it to hints.md/],
-  [{ "game/test.ts": "" }, /Its files are solution.ts, right-NAME.ts/],
+  [{ "game/test.ts": "" }, /Its files are wrong-NAME.ts and hints.md/],
   [{ "gane/solution.ts": "" }, /no cell for the folder repairs\/gane.*Did you mean/s],
   [{ "solution.ts": "" }, /not in the folder of a game/],
   [{ "plan/solution.ts": "" }, /`plan` shows no game with a second round/],
 ])("%j is an error", async (files, error) =>
-  expect(await errorsOf({ ...solved, ...files })).toEqual([expect.stringMatching(error)]),
+  expect(await errorsOf(files)).toEqual([expect.stringMatching(error)]),
 );
 
-test.each([
-  ['cell: "plan"', { "game/hints.md": "More." }, "has no solution.ts"],
-  ['cell: "plan", proof: "the-proof"', solved, "no repair exists"],
-  ['cell: "plan", proof: "the-proof"', { "game/wrong-two.ts": sending(2) }, "survives the opponent"],
-  ['cell: "plan", ...(copies > 1 && { proof: "the-proof" })', solved, "does not pass"],
-  [
-    'cell: "plan", moves: { Crash: { crash: "B" } }, attacks: [["Tell", "Crash"]]',
-    solved,
-    "needs the move “Crash”",
-  ],
-  ['cell: "game"', solved, "changes the rules"],
-])("a round with %s refuses %j", async (round, files, error) =>
-  expect(await errorsOf(files, { round })).toEqual([expect.stringContaining(error)]),
-);
+test("a repair in a cell without a proof is refused, with the way to an exercise", async () =>
+  expect(await errorsOf(solved, { round: 'cell: "plan"' })).toEqual([
+    expect.stringMatching(/`duty` counts only in a second round with a `proof`.*Remove/s),
+    expect.stringMatching(/nothing judges this `repair`.*<Exercise id="plan" scene="game">/s),
+    expect.stringMatching(/solution.ts.*only an exercise.*scene="game"/s),
+  ]));
 
 test("a round that names an exercise needs that exercise, and refuses a folder of repairs", async () =>
   expect(await errorsOf(solved, { round: 'exercise: "more"' })).toEqual([
+    expect.stringContaining("`duty` counts only"),
     expect.stringContaining("unknown exercise"),
     expect.stringContaining("is an exercise"),
   ]));
 
-test("a quick check judges the solution and the first wrong repair", async () => {
-  const files = {
-    "game/solution.ts": sending(1),
-    "game/right-a.ts": sending(1),
-    "game/wrong-a.ts": sending(2),
-    "game/wrong-b.ts": sending(2),
-  };
-  expect(await errorsOf(files, { quick: true })).toEqual([expect.stringContaining("solution.ts")]);
-  expect(await errorsOf({ ...files, ...solved }, { quick: true })).toEqual([
-    expect.stringContaining("wrong-a.ts"),
-  ]);
+test("a quick check judges only the first wrong repair", async () => {
+  const files = { "game/wrong-a.ts": sending(2), "game/wrong-b.ts": sending(2) };
+  expect(await errorsOf(files, { quick: true })).toEqual([expect.stringContaining("wrong-a.ts")]);
 });

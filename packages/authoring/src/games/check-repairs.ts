@@ -1,10 +1,9 @@
-/** Replays the stored repairs of a lesson. Right ones must survive, and the opponent must refute wrong ones. */
+/** Replays the stored attempts at the rounds with a proof. The opponent must refute each. */
 import { dirname } from "node:path";
 import type { StoredGoal } from "@lightcone/diagrams/game";
 import { type ExerciseSource, type LessonIR, piecesOf } from "@lightcone/mdx";
 import type { LessonRepair } from "@lightcone/mdx/repair";
 import { createNotebook } from "@lightcone/cells";
-import { findRuleEdit } from "@lightcone/cells/game-rules";
 import type { CellResult } from "@lightcone/cells/runtime";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
@@ -14,8 +13,6 @@ import { type GamePicture, gamesIn } from "./game.ts";
 import { judgeRepair } from "./judge-repair.ts";
 
 type Round = { readonly cell: string; readonly picture: GamePicture; readonly goal: StoredGoal };
-
-type Answer = ExerciseSource & { readonly isRight: boolean };
 
 export async function checkRepairs(
   context: OpenContext,
@@ -31,18 +28,15 @@ export async function checkRepairs(
     for (const answer of answersOf(repair, context.quick && !context.again)) {
       if (problems.some(({ file }) => file === answer.file)) continue;
       const problem = await answerProblem(context, lesson, round, answer);
-      const stage = answer.file === repair.solution?.file ? "solution" : "plays";
-      if (problem !== null) problems.push({ ...problem, scene: repair.game, stage });
+      if (problem !== null) problems.push({ ...problem, scene: repair.game, stage: "plays" });
     }
   }
   return problems;
 }
 
-/** As for an exercise, a quick check judges the solution and the first wrong answer. */
-export const answersOf = ({ solution, right, wrong }: LessonRepair, isQuick = false): Answer[] => [
-  ...[solution ?? [], isQuick ? [] : right].flat().map((source) => ({ ...source, isRight: true })),
-  ...(isQuick ? wrong.slice(0, 1) : wrong).map((source) => ({ ...source, isRight: false })),
-];
+/** As for an exercise, a quick check judges only the first wrong answer. */
+export const answersOf = ({ wrong }: LessonRepair, isQuick = false): readonly ExerciseSource[] =>
+  isQuick ? wrong.slice(0, 1) : wrong;
 
 /** The cell's first game with a second round. */
 function roundIn({ cell, outputs }: CellResult): Round | undefined {
@@ -82,7 +76,8 @@ function typeProblems({ typeCheck, course }: OpenContext, lesson: LessonIR): Pro
 function folderProblem(repair: LessonRepair, round: Round | undefined): Problem | null {
   const { game, solution, right, explanation } = repair;
   if (round === undefined) {
-    const hint = "Give its goal a `repair`, or name the folder after the cell that shows the game.";
+    const hint =
+      "Give its goal a `repair` with a `proof`, or name the folder after the cell that shows the game.";
     return inFile(repair, `the cell \`${game}\` shows no game with a second round`, hint);
   }
   const { exercise, proof } = round.goal.repair!;
@@ -94,9 +89,11 @@ function folderProblem(repair: LessonRepair, round: Round | undefined): Problem 
       `Keep its answers in exercises/${exercise}, and remove this folder.`,
     );
   if (proof === undefined)
-    return solution
-      ? null
-      : inFile(repair, `${subject} has no solution.ts`, "Write the whole text of the repaired cell there.");
+    return inFile(
+      repair,
+      `${subject} has no \`proof\`, so only an exercise can judge its repairs`,
+      `Move these files to the folder of an exercise with scene="${game}".`,
+    );
   const impossible = solution ?? right[0] ?? explanation;
   return impossible
     ? inFile(
@@ -111,10 +108,10 @@ async function answerProblem(
   context: OpenContext,
   lesson: LessonIR,
   { cell, picture, goal }: Round,
-  answer: Answer,
+  answer: ExerciseSource,
 ): Promise<Problem | null> {
   const id = goal.repair!.cell ?? cell;
-  const subject = `this ${answer.isRight ? "right" : "wrong"} repair of \`${cell}\``;
+  const subject = `this wrong repair of \`${cell}\``;
   const unjudged = (details: readonly string[]) =>
     inFile(
       answer,
@@ -124,10 +121,6 @@ async function answerProblem(
     );
   const original = lesson.cells.find((one) => one.id === id)?.source;
   if (original === undefined) return unjudged([`The lesson has no cell \`${id}\`.`]);
-  if (findRuleEdit([{ id, original, source: answer.text }], id)) {
-    const hint = `Copy the goal and the moves from the cell \`${id}\`, or give the code to repair a cell of its own.`;
-    return inFile(answer, `${subject} changes the rules of the game`, hint);
-  }
   const repaired = {
     ...lesson,
     cells: lesson.cells.map((one) => (one.id === id ? { ...one, source: answer.text } : one)),
@@ -149,13 +142,10 @@ async function answerProblem(
   const game = { ...edited, request, inputs: lesson.inputs };
   const { kind, details } = await judgeRepair(game, editedGoal, options);
   if (kind === "broken") return unjudged(details);
-  if (kind === (answer.isRight ? "held" : "refuted")) return null;
-  return answer.isRight
-    ? inFile(answer, `${subject} does not pass`, "Correct it, or correct the goal.", details)
-    : inFile(
-        answer,
-        `${subject} survives the opponent`,
-        `Allow the \`moves\` and \`faults\` that break it, or ${goal.hasChecks ? "add a check or a case" : "make the duty stricter"}.`,
-        details,
-      );
+  if (kind === "refuted") return null;
+  return inFile(
+    answer,
+    `${subject} survives the opponent`,
+    `Allow the \`moves\` and \`faults\` that break it, or ${goal.hasChecks ? "add a check or a case" : "make the duty stricter"}.`,
+  );
 }

@@ -1,20 +1,14 @@
 /** Attacks a stored repair as the page attacks a reader's edit. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import {
-  describeLimit,
-  explainInconclusive,
-  type FoundPlay,
-  type GameSearchResult,
-  searchGame,
-} from "@lightcone/opponent/client";
+import { describeLimit, type FoundPlay, type GameSearchResult, searchGame } from "@lightcone/opponent/client";
 import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";
 import { ask, type Game } from "./game.ts";
 
-/** A "refuted" repair has lost, or has failed its duty. A "doubted" one has survived an incomplete search. */
+/** A "refuted" repair has lost, or has failed its duty or a check. */
 export type RepairVerdict = {
-  readonly kind: "held" | "refuted" | "doubted" | "broken";
+  readonly kind: "survived" | "refuted" | "broken";
   readonly details: readonly string[];
 };
 
@@ -40,17 +34,12 @@ export async function judgeRepair(
     prefersSolution: false,
     onStatus() {},
   });
-  return verdictOn(finding, goal);
+  return verdictOn(finding);
 }
 
-function verdictOn(finding: GameSearchResult, goal: StoredGoal): RepairVerdict {
+function verdictOn(finding: GameSearchResult): RepairVerdict {
   if (finding.kind === "failed") return { kind: "broken", details: [finding.message] };
-  if (finding.kind === "survived") {
-    const doubt = explainInconclusive(finding, goal);
-    return doubt === null
-      ? { kind: "held", details: [] }
-      : { kind: "doubted", details: [`The opponent found no attack. ${doubt}`] };
-  }
+  if (finding.kind === "survived") return { kind: "survived", details: [] };
   const { kind, choiceSeed } = finding;
   const seedNote = `The code draws random numbers, and this play has the seed ${choiceSeed} for them (\`choiceSeed: ${choiceSeed}\`).`;
   const caseNote =

@@ -3,7 +3,7 @@ import { executeChain } from "@lightcone/cells/runtime";
 import { expect, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { courseWith } from "../../test/course-with.ts";
-import { likesCourse, naive, randomWait } from "../../test/likes-course.ts";
+import { careful, likesCourse, randomWait } from "../../test/likes-course.ts";
 import { moduleFilesOf } from "../course/module-files.ts";
 import { loadEntryPoints } from "../execute/load-entry-points.ts";
 import { withModules } from "../execute/with-modules.ts";
@@ -39,13 +39,15 @@ test("a module with services has their clocks and their random numbers", async (
   expect(executeChain(request, host)).toMatchObject({ error: null, outputs: [{ text: '"0,0,36"' }] });
 });
 
-test("with a backend in modules, check accepts jitter, and names the seed that refutes a random wait", async () => {
-  const lucky = { "likes/repairs/game/right-waits.ts": naive("like", randomWait) };
-  const { folder } = courseWith({ ...likesCourse, ...lucky });
+test("with a backend in modules, check refutes a random wait, but not jitter in careful code", async () => {
+  const right = {
+    "likes/repairs/game/wrong-jitter.ts": `/** It is right. */\n${careful("like", randomWait)}`,
+  };
+  const { folder } = courseWith({ ...likesCourse, ...right });
   let printed = "";
   const context = { cwd: folder, print: (text) => void (printed += text), stallSeconds: 60 };
   expect(await built.main(["record"], context), printed).toBe(0);
   await built.main(["check"], context);
   expect(printed).toContain("✗ likes  1 problem");
-  expect(printed).toMatch(/right-waits.ts.*It loses to \["\w+ likes".*`choiceSeed: 0\.5`/s);
+  expect(printed).toMatch(/wrong-jitter.ts.*survives the opponent/s);
 });

@@ -71,21 +71,14 @@ export const gameMessages = {
     secondRound: "Second round:",
     repairInExercise: "Repair the code, so that no attack works.",
     repairHeld: "Your repair held.",
-    whyHeld: "No attack was found, and your code still works in the game’s test run.",
     noAttack: "The opponent found no attack.",
-    notARepair: "This does not count as a repair.",
-    checkNotLoaded: "The page could not load the last check. Check your connection and try again.",
-    editedRules: "You have edited the rules of the game in “{cell}”. Undo that change, and try again.",
     impossibleAttack:
       "One of its attacks needs the move “{move}”, which was not possible. Keep the game’s model, and the names of its nodes and messages.",
     exerciseDecides:
       "This game tries only some cases, so wrong code can survive it. The second round is decided by the exercise.",
     noMovePossible: "No move was possible, so this says nothing about your code.",
-    noDuty: "This game does not check that your code still does its job.",
-    noChecks: "This game has no checks that judge a repair, so your code may still be wrong.",
+    provesNothing: "That proves nothing: your code may still be wrong, or may not do its job.",
     longerSearch: "A longer search might find one.",
-    originalUntried:
-      "The search did not try the original code, so it cannot say whether your edit has repaired anything.",
     theoremHolds: "The search is limited, and the theorem still holds.",
     mayNeedMore:
       "An attack on your code may need more than {moves}, or longer delays or runs than this game offers.",

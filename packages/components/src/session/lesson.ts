@@ -37,7 +37,7 @@ export type Lesson = {
 };
 
 /** What "Stuck?" offers in a second round. */
-export type RepairHelp = Pick<ExerciseData, "hintsHtml" | "explanationHtml"> & { readonly solution?: string };
+export type RepairHelp = Pick<ExerciseData, "hintsHtml">;
 
 /** The attributes that mark the language of an element. */
 export type LanguageMark = { readonly lang?: string; readonly dir?: "ltr" | "rtl" };

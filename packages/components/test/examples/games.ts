@@ -1,7 +1,7 @@
 /** The cells of a small lesson with games of moves, games with an input, and two equal runs side by side. */
 import { cellOf } from "./lesson.ts";
 
-/** The game allows two losses, so three copies repair it. */
+/** The game allows two losses, so three copies survive it. */
 export const courier = (copies: number | string) => `
 import { effects } from "lightcone/simulation";
 const { send, setTimer } = effects();
@@ -31,7 +31,7 @@ sent(10).drawn({
     hint: "A sends only one message.",
     solution: ["Lose a message"],
     duty: { text: "B must hear the news.", atEnd: ({ states }) => states.B.knows },
-    repair: { text: "Survive two losses.", cell: "courier" },
+    repair: { text: "Survive two losses.", cell: "courier", proof: "why" },
   },
   checks: { "B hears the news": ({ B }) => B.knows || "B never hears it." },
 });`;
@@ -58,12 +58,15 @@ const _goal = {
   when: ({ kind, timeMs }) => kind === "message" && timeMs > 25,
   solution: [{ set: { delayMs: 30 } }],
   duty: { text: "B must hear the news.", atEnd: ({ states }) => states.B.knows },
-  repair: { text: "Be on time." },
+  repair: { text: "Be on time.", proof: "why" },
 };
 const _game = { goal: _goal, checks: { "B hears the news": ({ B }) => B.knows || "B never hears it." } };
 ({ runs: { Near: sent(1).drawn(_game), Far: sent(delayMs).drawn(_game) } });`;
 
-const homework = unchecked.replace('cell: "courier"', 'exercise: "deliver"');
+/** Neither a second round nor checks, and a duty such as a saved edit may have. */
+const plain = unchecked.replace(/ {4}repair: .*\n/, "");
+
+const homework = unchecked.replace('cell: "courier", proof: "why"', 'exercise: "deliver"');
 
 const planned = loss.replace(
   'cell: "courier"',
@@ -75,12 +78,10 @@ const checked = `
 import { drop, replay } from "lightcone/simulation";
 sent(10).drawn({
   moves: { "Lose a message": { lose: "News" } },
-  goal: { text: "Can you keep the news from B?", moves: 1, repair: { text: "Repair it.", cell: "courier" } },
+  goal: { text: "Can you keep the news from B?", moves: 1 },
   checks: { "B hears the news": ({ B }) => B.knows || "B never hears it." },
   cases: { "On another day": replay(sent(10), { faults: [drop("A", "B", { nth: 1 })] }) },
 });`;
-
-const checkedInPlace = checked.replace(', cell: "courier"', "");
 
 const twins = "({ runs: { One: sent(10, {}), Twin: sent(10, {}) } });";
 
@@ -95,7 +96,7 @@ export const gameCells = Object.entries({
   planned,
   twins,
   checked,
-  checkedInPlace,
+  plain,
 }).map(([id, source]) => ({
   ...cellOf(id, source),
   budget: 100_000,

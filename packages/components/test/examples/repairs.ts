@@ -1,4 +1,4 @@
-/** A lesson with a story and a game that exercises name, and a game with an older second round. */
+/** A lesson with a story and a game that exercises name, and a game whose second round has a proof. */
 import { createInputCell } from "@lightcone/cells/inputs";
 import { cellOf } from "./lesson.ts";
 
@@ -30,7 +30,7 @@ const gameWith = (name: string, repair = "") => `sent(${name}).drawn({
 const scenes = {
   story: `sent(copies, delayMs).drawn({ ${checks}, cases: { "On a quiet day": sent(() => (copies() === 6 ? 0 : 1)) } })`,
   game: gameWith("tries"),
-  older: gameWith("spares", 'repair: { text: "Survive a loss.", cell: "spares" }'),
+  older: gameWith("spares", 'repair: { text: "Survive a loss.", cell: "spares", proof: "why" }'),
 };
 
 const at = (line: number) => ({ position: { line, column: 1 } });

@@ -1,7 +1,6 @@
 /** Connects the texts of lessons and labs with the other pages and the files of their course. */
 import { posix } from "node:path";
 import { addressMistake } from "../text/addresses.ts";
-import { hasSecretRepair } from "../model/published.ts";
 import { isGradedIn } from "../assignments/mark-graded.ts";
 import { ownerOf } from "../assignments/tasks.ts";
 import type { CourseFolder } from "../files/course-folder.ts";
@@ -85,11 +84,7 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
         ...hintsBeside(start, hints),
         ...wrong.map(({ file, feedback }) => ({ file, text: feedback })),
       ]);
-      for (const repair of lesson.repairs ?? []) {
-        const isSecret = hasSecretRepair({ exercises }, repair.game);
-        if (repair.explanation && !isSecret) asides.push(repair.explanation);
-        asides.push(...hintsBeside(repair, repair.hints));
-      }
+      for (const repair of lesson.repairs ?? []) asides.push(...hintsBeside(repair, repair.hints));
       const home = posix.normalize(lesson.file.slice(folder.nameOf("").length)).replace(/[^/]+$/, "");
       const { problems, links, ...linked } = await link(
         [...lesson.addresses, ...asides.flatMap(addressesOf)],

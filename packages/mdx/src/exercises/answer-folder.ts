@@ -120,6 +120,7 @@ function adviceFor(name: string, folder: AnswerFolder): string {
   if (name === "test.ts" && folder.noun === "exercise")
     return "The checks of its scene are its test. Move these checks there and remove the file, or remove `scene`.";
   const meant = meantBy(name, folder);
+  if (meant === null && folder.noun === "repair") return "Its files are wrong-NAME.ts and hints.md.";
   return meant === null
     ? `Its files are ${folder.code.join(", ")}, right-NAME.ts, wrong-NAME.ts, hints.md and explanation.md.`
     : `Rename it to ${meant}.`;

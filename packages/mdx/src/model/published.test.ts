@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parseLesson } from "../lesson/parse-lesson.ts";
-import { findCourseImports, hasSecretRepair, listPublishedParts, usesHiddenSolution } from "./published.ts";
+import { findCourseImports, listPublishedParts, usesHiddenSolution } from "./published.ts";
 
 function read(text: string, files: Record<string, string>) {
   const inFolders = Object.entries(files).map(([path, code]) => [`exercises/${path}`, code]);
@@ -58,5 +58,4 @@ test("a scene depends on the hidden solution that only its starter uses, but not
   );
   const withheld = lesson.cells.filter(({ id }) => usesHiddenSolution(lesson, id));
   expect(withheld.map(({ id }) => id)).toEqual(["door", "first", "second"]);
-  expect(hasSecretRepair(lesson, "ring")).toBe(true);
 });

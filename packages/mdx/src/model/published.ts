@@ -1,4 +1,4 @@
-/** Decides which outputs, repairs and modules a site may publish. A build and the visitors of `dev` get the same answers. */
+/** Decides which outputs and modules a site may publish. A build and the visitors of `dev` get the same answers. */
 import { maskComments } from "@lightcone/cells";
 import { isCourseModule } from "@lightcone/cells/module-names";
 import type { LessonIR } from "./ir.ts";
@@ -9,11 +9,6 @@ type Exercises = Pick<LessonIR, "exercises">;
 /** Whether a cell was recorded with the solution of a graded exercise, directly or through other code. */
 export const usesHiddenSolution = ({ exercises }: Exercises, cell: string): boolean =>
   exercises.some(({ isGraded, usedBy }) => isGraded && usedBy.includes(cell));
-
-/** Whether the repair of a game could give a graded answer away. */
-export const hasSecretRepair = (lesson: Exercises, game: string): boolean =>
-  usesHiddenSolution(lesson, game) ||
-  lesson.exercises.some(({ isGraded, scene }) => isGraded && scene === game);
 
 /** The parts of a lesson or a lab that readers get. `allowed` are the modules that it offers to answers. */
 export type PublishedParts = {
@@ -29,10 +24,7 @@ export function listPublishedParts(lesson: LessonIR): PublishedParts {
     code.push(exercise.start.text, exercise.test.text, publishedSolution(exercise));
     texts.push(...exercise.hints);
   }
-  for (const { game, hints, solution } of lesson.repairs ?? []) {
-    if (solution && !hasSecretRepair(lesson, game)) code.push(solution.text);
-    texts.push(...hints);
-  }
+  for (const { hints } of lesson.repairs ?? []) texts.push(...hints);
   return { code, texts, allowed: lesson.exercises.flatMap(({ imports = [] }) => imports) };
 }
 

@@ -225,7 +225,6 @@ const lessSeen: readonly MessageKey[] = [
   "game.playsTried",
   "game.opponentWins",
   "game.repairHeld",
-  "game.whyHeld",
   "player.attack",
   "player.searchDetails",
   "player.repaired",

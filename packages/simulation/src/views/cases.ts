@@ -74,12 +74,11 @@ export function casesOf({ protocol: { picture: scene = {} } }: Run): Run[] {
 function rulesOf(goal: PictureOptions["goal"]): PictureOptions["goal"] {
   if (typeof goal !== "object") return goal;
   const { text, moves, faults, horizonMs, repair } = goal;
-  const { duties: _duties, ...round } = repair ?? { text };
   return {
     text,
     ...(moves && { moves }),
     ...(faults && { faults }),
     ...(horizonMs && { horizonMs }),
-    ...(repair && { repair: round }),
+    ...(repair && { repair }),
   } satisfies Goal<Fields>;
 }

@@ -42,7 +42,7 @@ export type PlayStep = string | { readonly set: Readonly<Record<string, string |
 export type SecondRound = {
   /** The task, such as "Can you repair the register?" */
   readonly text: string;
-  /** The cell to edit, if it is not the game's own. */
+  /** In a round with a `proof`, the cell to edit, if it is not the game's own. */
   readonly cell?: string;
   /** The exercise that is the repair, in place of an edit. */
   readonly exercise?: string;
@@ -50,22 +50,12 @@ export type SecondRound = {
   readonly proof?: string;
 };
 
-/** One condition that a repair must meet. */
-type RepairDuty<End> = {
-  readonly text: string;
-  /** The names of the moves after which `atEnd` must hold, or "any" for every play. Default: none. */
-  readonly play?: readonly string[] | "any";
-  atEnd(end: End): boolean | undefined;
-};
-
 /** A second round, and how its repairs are judged. */
-type Repair<End> = SecondRound & {
+type Repair = SecondRound & {
   /** Moves that only the opponent has. In a pause or a delay, `forMs` is the longest time. */
   readonly moves?: Readonly<Record<string, Move | readonly Move[]>>;
   /** Sequences of moves, by name, that a repair must survive with any timing. A list in place of a name is a choice. */
   readonly attacks?: readonly (readonly (string | readonly string[])[])[];
-  /** Unlike the goal's `duty`, these may fail for the lesson's own code. */
-  readonly duties?: readonly RepairDuty<End>[];
 };
 
 /** The parts of a goal that are plain data. */
@@ -99,8 +89,8 @@ export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   missed?(end: SceneEvent<State, Message, Operation>): string | undefined | false;
   /** Whether no further move can win this play. The scene then does not ask for one. */
   isDeadEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
-  readonly repair?: Repair<SceneEvent<State, Message, Operation>>;
-  /** What a repair must still achieve, so that doing nothing does not count. */
+  readonly repair?: Repair;
+  /** In a second round with a `proof`: what an attempt must still achieve, so that doing nothing is refuted. */
   readonly duty?: {
     /** A sentence, such as "Without faults, the phone must hear that its photo is saved." */
     readonly text: string;
@@ -194,28 +184,22 @@ const oneOrMore =
 const choice: Shape<string | readonly string[]> = (value, where) =>
   typeof value === "string" ? value : oneOrMore(text)(value, where);
 
-const dutyPlay: Shape<readonly string[] | "any"> = (value, where) =>
-  value === "any" ? value : listOf(text)(value, where);
-
-const repairFields = record<Repair<unknown>>({
+const repairFields = record<Repair>({
   ...secondRound,
   moves: orAbsent(dictionaryOf(checkMove)),
   attacks: orAbsent(oneOrMore(oneOrMore(choice))),
-  duties: orAbsent(listOf(record<RepairDuty<unknown>>({ text, play: orAbsent(dutyPlay), atEnd: aFunction }))),
 });
 
-const readRepair: Shape<Repair<unknown>> = (value, where) => {
+const readRepair: Shape<Repair> = (value, where) => {
   const repair = repairFields(value, where);
-  if (repair.attacks === undefined && (repair.moves ?? repair.duties) !== undefined)
-    throw new Mistake(
-      `${where} has moves or duties, which only attacks use: add attacks, such as [["Crash A"]].`,
-    );
+  if (repair.attacks === undefined && repair.moves !== undefined)
+    throw new Mistake(`${where} has moves, which only attacks use: add attacks, such as [["Crash A"]].`);
   return repair;
 };
 
 /** The part of a second round that a page needs. */
-export function storedRound(repair: Repair<never>): SecondRound {
-  const { moves: _moves, attacks: _attacks, duties: _duties, ...round } = repair;
+export function storedRound(repair: Repair): SecondRound {
+  const { moves: _moves, attacks: _attacks, ...round } = repair;
   return round;
 }
 

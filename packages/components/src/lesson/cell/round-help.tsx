@@ -6,7 +6,6 @@ import { useLesson } from "../../ui/page/context.ts";
 import { StuckPanel } from "../../ui/stuck/stuck-panel.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { Html } from "../exercise/html.tsx";
-import { Solution } from "../exercise/solution.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { loadJson } from "../../session/loading/files.ts";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
@@ -14,15 +13,14 @@ import { NotLoaded } from "../../ui/not-loaded.tsx";
 /** What "Stuck?" offers in a second round. A proof gives the answer away, so it waits for a real try. */
 export function RoundHelp({ game }: { readonly game: Omit<GameAddress, "task"> }) {
   const t = useMessages(verdictMessages);
-  const { session, state } = useLesson(game.repairCell);
+  const { session } = useLesson(game.repairCell);
   const address = new Map(Object.entries(session.lesson.repairHelp ?? {})).get(game.cell);
   const { plays } = session;
   const hasTried = useSyncExternalStore(plays.subscribe, () => plays.get(game)?.hasTriedRepair === true);
   const help = useLoaded(true, () => loadHelp(address));
   if (help === null) return null;
   if (help === "failed") return <NotLoaded />;
-  const { hintsHtml, solution, explanationHtml } = help;
-  const answer = state.cells[game.repairCell]?.source ?? "";
+  const { hintsHtml } = help;
   const { proof, exercise } = game;
   const hasProof = proof !== undefined && document.getElementById(proof) !== null; // an embed has none
   return (
@@ -31,9 +29,6 @@ export function RoundHelp({ game }: { readonly game: Omit<GameAddress, "task"> }
         hintsHtml.length === 0
           ? [t.node("generalHint"), ...(exercise === undefined ? [] : [t.node("exerciseHint")])]
           : hintsHtml.map((html) => <Html key={html} html={html} />)
-      }
-      solution={
-        solution && <Solution solution={solution} explanationHtml={explanationHtml} answer={answer} />
       }
       choices={
         hasProof &&

@@ -246,9 +246,9 @@ test("a second round has its task above the editor, and one button, also after a
   await buttons(page, "Edit the code").click();
   await cell("spares").root.getByText("Survive a loss.").waitFor();
   await check("spares", 2);
-  await page.getByText("✓ Your repair held.").waitFor();
+  await page.getByText("The opponent found no attack.").waitFor();
   await page.reload();
-  await page.getByText("Repaired", { exact: false }).first().waitFor();
+  await page.getByText("Won", { exact: false }).first().waitFor();
   await cell("spares").button("Check").waitFor();
   const counts = ["Check", "Run", "Attack my code", "Edit the code"].map((name) =>
     buttons(page, name).count(),
@@ -272,7 +272,7 @@ test.each([
     .first()
     .waitFor();
   await check("spares", 2);
-  await page.getByText("✓ Your repair held.").waitFor();
+  await page.getByText("The opponent found no attack.").waitFor();
 });
 
 test.each([

@@ -3,8 +3,8 @@ import { courier } from "../../../test/examples/games.ts";
 import { openPlay } from "../../../test/open-play.ts";
 import { isPlayedByOpponent, sceneOf } from "./scene.ts";
 
-async function attacked(copies, game = "checked") {
-  const page = await openPlay(game);
+async function attacked(copies) {
+  const page = await openPlay("checked");
   page.session.edit("courier", courier(copies));
   await page.settle();
   void page.player.search("attack");
@@ -21,11 +21,8 @@ test("an attack that wins only in a case is shown in that case, until the reader
   expect([page.play().part, isPlayedByOpponent(page.play())]).toEqual([null, false]);
 });
 
-test("a repair that keeps the checks in every case earns the mark, without a duty or a solution", async () =>
-  expect((await attacked(3)).mark()).toBe("Repaired"));
-
-test("with checks, only the round's own cell may change, even if another one is not folded", async () => {
-  const page = await attacked(3, "checkedInPlace");
-  expect(page.play().result.verdict.text).toContain("edited the rules of the game in “courier”");
-  expect(page.mark()).toBeNull();
+test("an edit that keeps the checks in every case earns no praise and no mark", async () => {
+  const page = await attacked(3);
+  expect(page.play().result.verdict.headline).toBe("The opponent found no attack.");
+  expect([page.play().result.verdict.tone, page.mark()]).toEqual([undefined, null]);
 });

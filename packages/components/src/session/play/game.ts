@@ -55,8 +55,6 @@ function gameIn(
   const error =
     run.phase === "ended" && run.kept && shownOutput(state, cell).from === "run" ? run.result.error : null;
   const ownCode = editsSeenBy(state, cell);
-  const codeHash = hashText(JSON.stringify(ownCode.map(({ source }) => source).sort()));
-  const repaired = state.done[idOf("repaired")];
   const namedBy = exerciseOfScene(state, cell);
   const repairCell = namedBy ?? goal.repair?.cell ?? cell;
   const exercise = namedBy ?? goal.repair?.exercise;
@@ -90,7 +88,6 @@ function gameIn(
     /** Whether the cell has a newer picture than the play. */
     isBehind,
     hasFailed: error !== null && error.kind !== "stopped",
-    codeHash,
     ownCode,
     repairCell,
     /** The exercise to which a win leads. */
@@ -107,10 +104,10 @@ function gameIn(
     isWon: idOf("won") in state.done,
     /** The reader's first winning play, as it was saved. Released marks have none. */
     savedAttack: state.done[idOf("won")]?.receipt ?? null,
-    /** Whether any code has earned the mark, and whether the code on the screen has. Released marks do not name their code. */
-    wasRepaired: repaired !== undefined || isSolved,
-    isRepaired:
-      exercise === undefined ? Object(repaired?.receipt).codeHash === codeHash : isSolved && usesOnlyAnswer,
+    /** Whether the exercise is solved, or the saved work has a mark from a release that awarded it to an edit. */
+    wasRepaired: isSolved || idOf("repaired") in state.done,
+    /** Whether the code on the screen is the answer that has passed the exercise. */
+    isRepaired: isSolved && usesOnlyAnswer,
   };
 }
 
@@ -145,12 +142,8 @@ export const isSecondRound = ({ hasAttacked }: Play, game: Game): boolean =>
   game.isRepairing && (game.isWon || game.wasRepaired || hasAttacked);
 
 /** Only a lesson saves marks. */
-export function awardMark(
-  { session, address, variant }: Game,
-  mark: Achievement,
-  receipt: Game["savedAttack"],
-): void {
-  if (isLesson(session)) session.savedWork.complete(achievementId(mark, address.cell, variant), receipt);
+export function awardWin({ session, address, variant }: Game, receipt: Game["savedAttack"]): void {
+  if (isLesson(session)) session.savedWork.complete(achievementId("won", address.cell, variant), receipt);
 }
 
 function isOfLesson({ inputs, references, cells }: LessonState, { id, source }: CellSource): boolean {

@@ -129,7 +129,7 @@ const unshown = `
   scene.allNodes scene.moreNodes scene.omittedMessages scene.oneWay scene.lateGst scene.targets
   game.rewound game.switchedRun game.eventOfOriginal game.yourAttackFails game.attackFails game.missesDuty
   game.noVerdict game.opponentWins game.reachesGoal game.attacking game.searching game.searchStopped
-  game.secondRound game.notARepair game.checkNotLoaded game.editedRules game.repairInExercise
+  game.secondRound game.repairHeld game.repairInExercise
 `.split(/\s+/);
 
 /** Only services and the failures of checks use these. `services-language.test.ts` has such a scene. */

@@ -1,9 +1,9 @@
-/** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
+/** Runs the searches of a play, keeps their results only for the code that they are about, and saves a win. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
 import { type GameSearchResult, isSameSetting, parseScript, searchGame } from "@lightcone/opponent/client";
 import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import { isLesson, runsCells } from "../session.ts";
-import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
+import { type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
 import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";
 import { judgeAttack, type Judgment } from "./judge-attack.ts";
 import { judgeReplay, showsFailure } from "./checked-game.ts";
@@ -106,7 +106,7 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
       prefersSolution: purpose === "hint" ? !hasOwnEdits(game) : purpose === "solution" && !game.isEdited,
       onStatus: (progress) => report(describeProgress(progress, game.t)),
     });
-    const { earnsMark, ...judged } =
+    const judged =
       purpose === "attack"
         ? await judgeAttack(play, game, finding, signal)
         : helpFrom(game, purpose, finding);
@@ -114,7 +114,6 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
     unsubscribe();
     if (signal.aborted) return;
     setResult(null);
-    if (earnsMark) awardMark(game, "repaired", { codeHash: game.codeHash });
     showResult(game, { ...judged, purpose, edits });
   }
 

@@ -94,10 +94,10 @@ test("after a reload, nothing of the opponent's run is left, and the reader's wi
   expect((await attack(page, gambler(1))).found).toEqual(found);
 });
 
-test("a right repair with random numbers earns the mark, and the details name the seeds", async () => {
+test("if code with random numbers survives, the details name the seeds", async () => {
   const page = await openPlay("loss");
   const { verdict } = await attack(page, gambler(4));
-  expect(page.mark()).toBe("Repaired");
+  expect(verdict.headline).toBe("The opponent found no attack.");
   expect(verdict.seedNote).toBeUndefined();
   expect(verdict.details).toMatch(
     /The search finished\. The code draws random numbers, so .* \d+ other seeds\./,

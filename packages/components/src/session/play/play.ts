@@ -167,7 +167,7 @@ export type SearchResult = Pick<Search, "purpose" | "edits"> & {
   readonly kind: "hint" | "play" | "survived" | "stopped" | "failed";
   readonly verdict: Verdict;
   readonly found?: ShownPlay;
-  /** Whether an attack has judged an idea. A typo, an exception, a comment or an edit of the rules does not count. */
+  /** Whether an attack has judged an idea. A typo or an exception does not count. */
   readonly isRealTry?: boolean;
   /** Whether the picture has begun to show the found play. */
   readonly isStaged?: boolean;

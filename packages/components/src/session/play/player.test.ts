@@ -275,19 +275,6 @@ test("a play that has not won yet does not claim an earlier win", async () => {
 });
 
 describe("the mark of a repair", () => {
-  test("belongs to its code, also after a reload", async () => {
-    const browser = fakeBrowser();
-    const first = await openPlay("loss", { browser });
-    await attack(first, courier(3));
-    await first.close();
-    const page = await openPlay("loss", { browser });
-    expect(page.mark()).toBe("Repaired");
-    page.session.edit("courier", courier(2));
-    page.session.run("loss");
-    await page.settle();
-    expect(page.mark()).toBe("Repaired earlier");
-  });
-
   test("stays if a release has saved it, but never appears beside a win", async () => {
     const page = await openPlay("loss");
     page.session.savedWork.complete("repaired.loss.0", null);

@@ -10,7 +10,7 @@ import {
 } from "@lightcone/opponent/client";
 import { type Setting, applySolution } from "@lightcone/cells/input-values";
 import { valueOf } from "../inputs.ts";
-import { awardMark, type Game } from "./game.ts";
+import { awardWin, type Game } from "./game.ts";
 import type { FailedAttack, Play, ShownPlay } from "./play.ts";
 import { originalScene, sceneOf } from "./scene.ts";
 
@@ -21,7 +21,7 @@ export function saveWin(play: Play, game: Game): void {
   if (game.isWon && (game.savedAttack !== null || !canRepeat)) return;
   const run = sceneOf(play).story.steps.at(-1)!.panel;
   const attack = { run, setting: game.setting, turns };
-  awardMark(game, "won", canRepeat ? JSON.parse(JSON.stringify(attack)) : null);
+  awardWin(game, canRepeat ? JSON.parse(JSON.stringify(attack)) : null);
 }
 
 type KnownAttack = Pick<FailedAttack, "owner" | "setting"> & Pick<ReplayQuestion, "run" | "turns">;

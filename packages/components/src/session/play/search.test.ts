@@ -15,7 +15,6 @@ const survived = {
   moves: 2,
   isFinished: true,
   hasTriedSolution: false,
-  hasDuty: true,
   horizonMs: 200,
 };
 const turn = {
@@ -51,7 +50,7 @@ async function search(answer, { inputs = [], runs = [0], current = {} } = {}) {
 test("the settings share the effort, the solution's comes first, and only the lesson's has the duty", async () => {
   const { asked, headline, details } = await search(() => survived, { inputs: [delay] });
   expect(asked).toMatchObject([3, 1, 2].map((ms) => ({ ms, searches: 3, checksDuty: ms === 1 })));
-  expect(headline).toBe("Your repair held.");
+  expect(headline).toBe("The opponent found no attack.");
   expect(details).toMatch(/all 3 settings of “Delay”.*12 plays \(all of up to two moves\).*finished/);
 });
 
@@ -74,12 +73,11 @@ test("a neglected duty counts unless another setting has an attack", async () =>
 });
 
 test.each([
-  [{ hasDuty: false }, goal, "does not check"],
   [{ tried: covered(0, 2) }, goal, "No move was possible"],
   [{ isFinished: false }, {}, "A longer search"],
   [{}, { repair: { proof: "why" } }, "the theorem still holds"],
   [{}, { repair: { proof: "why" } }, "may need more than two moves, or longer delays"],
-  [{}, {}, "did not try the original code"],
+  [{}, goal, "proves nothing"],
 ])("surviving with %j and the goal %j is not a repair", async (fields, rules, why) =>
   expect(explainInconclusive((await search(() => ({ ...survived, ...fields }))).finding, rules)).toContain(
     why,

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { courier } from "../../../test/examples/games.ts";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openPlay } from "../../../test/open-play.ts";
+import { judgeReplay } from "./checked-game.ts";
 import { sceneOf, toldStory } from "./scene.ts";
 
 async function win(page) {
@@ -33,9 +34,9 @@ test("the round begins with the editor, and drops the first round's task and hin
   expect(stressesOf(page)).toEqual([]);
 });
 
-test("a comment is not a real try, and a real one outlasts a typo", async () => {
+test("an attack on the original code is not a real try, and a real one outlasts a typo", async () => {
   const page = await openPlay("loss");
-  await attack(page, `${courier(1)} // now it works`);
+  await attack(page, courier(1));
   expect(page.play().hasTriedRepair).toBe(false);
   await attack(page, courier(2));
   await attack(page, courier(";"));
@@ -64,92 +65,82 @@ test("of several runs, an attack tells only the one that beat the code, until th
   expect(toldRuns()).toEqual([0, 1]);
 });
 
-describe("a repair", () => {
+describe("an edit that survives", () => {
+  test.each([
+    ["plain", 3, "proves nothing"],
+    ["checked", 3, "proves nothing"],
+    ["loss", 3, "the theorem still holds"],
+    ["homework", 3, "decided by the exercise"],
+  ])("the game %s with %i copies earns no praise and no mark", async (game, copies, why) => {
+    const page = await win(await openPlay(game));
+    const { verdict, found } = await attack(page, courier(copies));
+    expect(verdict).toMatchObject({
+      headline: "The opponent found no attack.",
+      text: expect.stringContaining(why),
+    });
+    expect([verdict.tone, found, page.game().wasRepaired]).toEqual([undefined, undefined, false]);
+  });
+
+  test("by doing nothing earns none either", async () => {
+    const page = await openPlay("plain");
+    const { verdict } = await attack(page, courier(0));
+    expect(verdict.text).toContain("says nothing about your code");
+    expect([verdict.tone, page.mark()]).toEqual([undefined, null]);
+  });
+
+  test("by changing the goal earns none either", async () => {
+    const page = await openPlay("loss");
+    page.session.edit("courier", courier(2));
+    const { verdict } = await attack(page, originalOf(page, "loss").replace("moves: 2", "moves: 1"), "loss");
+    expect(verdict.headline).toBe("The opponent found no attack.");
+    expect([verdict.tone, page.mark()]).toEqual([undefined, null]);
+  });
+});
+
+describe("an answer that has passed its exercise", () => {
+  async function solve(page, source = courier(3)) {
+    page.session.edit("courier", source);
+    page.session.run("homework");
+    await page.settle();
+    const judged = judgeReplay(page.play(), page.game());
+    await page.settle();
+    return judged;
+  }
+
   test("defeats the reader's own attack, also after a reload", async () => {
     const browser = fakeBrowser();
-    await (await win(await openPlay("loss", { browser }))).close();
-    const page = await openPlay("loss", { browser });
-    const { verdict } = await attack(page, courier(3));
+    await (await win(await openPlay("homework", { browser }))).close();
+    const { verdict, found } = await solve(await openPlay("homework", { browser }));
     expect(verdict.text).toBe("The scene shows how this code handles your own attack.");
-    expect(page.play().changes.turns).toMatchObject([{ name: "Lose a message" }]);
-    expect(stressesOf(page)).toEqual(["Your attack no longer works."]);
-    expect(page.mark()).toBe("Repaired");
+    expect(found.turns).toMatchObject([{ name: "Lose a message" }]);
   });
 
   test.each([null, "damaged", { run: 0, turns: [{}] }, { run: 7, turns: [] }])(
     "defeats the author's attack if the win was saved as %j",
     async (saved) => {
-      const page = await openPlay("loss");
-      page.session.savedWork.complete("won.loss.0", saved);
-      expect((await attack(page, courier(3))).verdict.text).toContain("broke the original code");
-      expect(page.verdict()).toBe("The attack no longer works.");
+      const page = await openPlay("homework");
+      page.session.savedWork.complete("won.homework.0", saved);
+      expect((await solve(page)).verdict.text).toContain("broke the original code");
     },
   );
 
   test.each(["reader", "author"])("names the %s's moves that it has made impossible", async (owner) => {
-    const page = await openPlay("loss");
+    const page = await openPlay("homework");
     if (owner === "reader") await win(page);
-    const { found, verdict } = await attack(page, courier(3).replaceAll("News", "Letter"));
+    const { found, verdict } = await solve(page, courier(3).replaceAll("News", "Letter"));
     expect(found).toMatchObject({ owner, turns: [] });
     expect(verdict.text).toContain("without “Lose a message”, which is no longer possible.");
-    expect(stressesOf(page)).toEqual([expect.stringContaining("without 1 of its moves")]);
-  });
-
-  test("meets the reader's winning inputs, in the run that they won", async () => {
-    const page = await openPlay("race");
-    for (const delayMs of [20, 10]) {
-      page.session.setInput("delayMs", delayMs);
-      await page.settle();
-    }
-    const { found } = await attack(
-      page,
-      originalOf(page, "race").replace("(delayMs)", "(delayMs / 10)"),
-      "race",
-    );
-    expect(found).toMatchObject({ owner: "reader", run: 1 });
-    expect(page.game().setting).toEqual({ delayMs: 20 });
-    expect([page.verdict(), page.mark()]).toEqual(["Your attack no longer works.", "Repaired"]);
   });
 });
 
-test.each([
-  ["goal", 2, "moves: 2", "moves: 1"],
-  ["duty", 3, "=> states.B.knows", "=> true"],
-])("an edit of the %s earns no praise", async (_, copies, before, after) => {
-  const page = await openPlay("loss");
-  page.session.edit("courier", courier(copies));
-  const { verdict } = await attack(page, originalOf(page, "loss").replace(before, after), "loss");
-  expect(verdict.headline).toBe("This does not count as a repair.");
-  expect(page.mark()).toBeNull();
-});
-
-test.each([
-  ["{ ms: 1 }", null],
-  ["{ ms /* each way */ }", "Repaired"],
-])("a network with %s gives the mark %s", async (latency, mark) => {
-  const page = await openPlay("loss");
-  page.session.edit("courier", courier(3));
-  await attack(page, originalOf(page, "network").replace("{ ms }", latency), "network");
-  expect(page.mark()).toBe(mark);
-});
-
-test("without checks, code that survives and does its duty earns no praise and no mark", async () => {
-  const page = await win(await openPlay("unchecked"));
-  const { verdict } = await attack(page, courier(3));
-  expect(verdict).toMatchObject({
-    headline: "The opponent found no attack.",
-    text: expect.stringContaining("no checks"),
-  });
-  expect(verdict.tone).toBeUndefined();
-  expect(page.game().wasRepaired).toBe(false);
-  expect((await attack(page, courier(2))).verdict.headline).toBe("Your code lost in two moves.");
-});
-
-test("a mark that was stored for a game without checks stays visible", async () => {
-  const page = await openPlay("unchecked");
-  page.session.savedWork.complete("repaired.unchecked.0", { codeHash: "1234" });
-  expect(page.mark()).toBe("Repaired earlier");
-});
+test.each(["plain", "checked", "loss"])(
+  "a mark that was stored for the game %s stays visible",
+  async (game) => {
+    const page = await openPlay(game);
+    page.session.savedWork.complete(`repaired.${game}.0`, { codeHash: "1234" });
+    expect(page.mark()).toBe("Repaired earlier");
+  },
+);
 
 test("if the round is an exercise, only that exercise awards the mark", async () => {
   const page = await openPlay("homework");

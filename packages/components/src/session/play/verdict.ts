@@ -95,10 +95,7 @@ function hintFrom(play: FoundPlay, rules: Rules): string {
 }
 
 function survivalOf(survived: Survived, { goal, t }: Rules): Verdict {
-  const doubt = explainInconclusive(survived, goal, t);
-  if (doubt !== null) return { headline: t("noAttack"), text: doubt };
-  if (!goal.hasChecks) return { headline: t("noAttack"), text: t("noChecks") };
-  return { headline: t("repairHeld"), tone: "good", text: t("whyHeld") };
+  return { headline: t("noAttack"), text: explainInconclusive(survived, goal, t) };
 }
 
 function triedWords(survived: Survived, { exercise, inputs, t }: Rules): string {
