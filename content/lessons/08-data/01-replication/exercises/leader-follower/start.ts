@@ -1,6 +1,6 @@
 import { defineProtocol, effects } from "lightcone";
 
-// The game at the top uses this default.
+// The game below uses this default.
 // Which number keeps confirmed orders safe there?
 function leaderFollower(waitsFor = 0) {
   type Message =

@@ -1,0 +1,3 @@
+function mayConfirm(order: number, acks: number[]): boolean {
+  return acks.pop() === order;
+}
