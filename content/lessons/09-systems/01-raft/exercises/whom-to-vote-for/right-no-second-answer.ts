@@ -1,0 +1,8 @@
+function grantsVote(
+  candidate: string,
+  candidateTerm: number,
+  ownTerm: number,
+  votedFor: string | null,
+): boolean {
+  return candidateTerm > ownTerm || (candidateTerm === ownTerm && !votedFor);
+}
