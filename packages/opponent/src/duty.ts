@@ -15,6 +15,12 @@ export function getDuty({ protocol }: Run): Goal<unknown>["duty"] {
   return typeof goal === "object" && goal.repair?.proof !== undefined ? goal.duty : undefined;
 }
 
+/** `check` refuses such a goal. A run only ignores the duty, because a reader's saved edit may have one. */
+export function hasStrayDuty(run: Run): boolean {
+  const goal = run.protocol.picture?.goal;
+  return typeof goal === "object" && goal.duty !== getDuty(run);
+}
+
 /** The play after which the code has not done its duty; null if it has, or if the goal names none. */
 export function checkDuty(run: Run, meter?: Observer): DutyFailure | null {
   const duty = getDuty(run);

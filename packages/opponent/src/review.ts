@@ -4,7 +4,7 @@ import { type Execution, executionOf, type Meter, type Run } from "@lightcone/si
 import { casesOf, writtenCases } from "@lightcone/simulation/parts";
 import { type Coverage, trackCoverage } from "./coverage.ts";
 import { losesCalls } from "./crash-losses.ts";
-import { checkDuty, getDuty } from "./duty.ts";
+import { checkDuty, getDuty, hasStrayDuty } from "./duty.ts";
 import { type Survey, SURVEY_EFFORT, surveyGame } from "./endings.ts";
 import { createGame, type Game, waiveBudget } from "./game.ts";
 import { checkLinkNames } from "./link-names.ts";
@@ -48,6 +48,8 @@ export type Review = {
   readonly solved: { readonly outcome: Outcome; readonly reason: string } | null;
   /** The text of a failed duty, and the impossible step of its play, if it has one. */
   readonly dutyFailure: readonly string[] | null;
+  /** Whether the goal has a duty, but no round with a proof. */
+  readonly hasStrayDuty: boolean;
   /** The shortest one for each option. */
   readonly failures: readonly PlayError[];
   readonly surveyed: (Coverage & Pick<Survey, "plays" | "isFinished" | "endings">) | null;
@@ -100,6 +102,7 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
     win,
     solved,
     dutyFailure,
+    hasStrayDuty: hasStrayDuty(run),
     failures: [...failures.values()],
     surveyed,
     warnings: [...warnings.values()],

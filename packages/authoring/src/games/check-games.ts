@@ -12,7 +12,7 @@ import { piecesOf } from "../exercises/judge-request.ts";
 import { endingLines } from "./ending-lines.ts";
 import { type Finding, placed } from "../cells/finding.ts";
 import { gamesIn } from "./game.ts";
-import { lessonNameFindings } from "./names.ts";
+import { lessonNameFindings, roundFindings } from "./names.ts";
 import { playGame } from "./play-game.ts";
 import { sequenceFindings } from "./sequence-findings.ts";
 import { spoiledStart } from "./spoiled-start.ts";
@@ -69,7 +69,11 @@ export async function checkGames(
       const warnings = played.trials.flatMap((trial) => trial.warnings);
       problems.push(...warnings.map((warning) => warningProblem(lesson, cells[0]!, warning)));
       unheard.set(cell, played.trials[0]?.requestsToCrashedNodes ?? []);
-      findings.push(...lessonNameFindings(game, lesson), ...played.findings);
+      findings.push(
+        ...lessonNameFindings(game, lesson),
+        ...roundFindings(game, cell, lesson),
+        ...played.findings,
+      );
       if (isOwn && game.goal !== undefined && !game.goal.solution && !game.goal.hasChecks)
         findings.push(unsolved);
       if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));

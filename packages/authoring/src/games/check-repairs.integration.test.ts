@@ -99,10 +99,14 @@ test("a repair in a cell without a proof is refused, with the way to an exercise
 
 test("a round that names an exercise needs that exercise, and refuses a folder of repairs", async () =>
   expect(await errorsOf(solved, { round: 'exercise: "more"' })).toEqual([
-    expect.stringContaining("`duty` counts only"),
     expect.stringContaining("unknown exercise"),
     expect.stringContaining("is an exercise"),
   ]));
+
+test("a round that is an exercise has no cell", async () =>
+  expect(await errorsOf({}, { round: 'exercise: "more", cell: "plan"' })).toContainEqual(
+    expect.stringContaining("`cell` counts only in a second round with a `proof`"),
+  ));
 
 test("a quick check judges only the first wrong repair", async () => {
   const files = { "game/wrong-a.ts": sending(2), "game/wrong-b.ts": sending(2) };

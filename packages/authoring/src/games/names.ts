@@ -43,6 +43,31 @@ export function lessonNameFindings({ goals, inputs }: Game, lesson: LessonIR): F
   });
 }
 
+/** Only an exercise judges a repair, so a round that is played in a cell needs a proof that none exists. */
+export function roundFindings({ goals }: Game, scene: string, { exercises }: LessonIR): Finding[] {
+  const isNamed = exercises.some((exercise) => exercise.scene === scene);
+  return goals.flatMap((goal): Finding[] => {
+    const repair = goal?.repair;
+    if (repair === undefined || repair.proof !== undefined) return [];
+    if (isNamed || repair.exercise !== undefined) return repair.cell === undefined ? [] : [strayCell];
+    const tag = `<Exercise id="${repair.cell ?? "ID"}" scene="${scene}">`;
+    return [
+      {
+        at: ["repair"],
+        message: "nothing judges this `repair`, because only an exercise says that a repair is right",
+        hint: `Make the code to repair the start.ts of ${tag}, and give the scene \`checks\`. If no repair can exist, add a \`proof\`. Otherwise remove \`repair\`.`,
+      },
+    ];
+  });
+}
+
+const strayCell: Finding = {
+  at: ["repair", "cell"],
+  message: "`cell` counts only in a second round with a `proof`",
+  hint: "Remove it, because readers write their repair in the exercise.",
+  stage: "targets",
+};
+
 function settingFindings(input: LessonInput, value: InputValue, declared: readonly string[]): Finding[] {
   const sets = `the solution sets \`${input.name}\``;
   if (!declared.includes(input.name)) {

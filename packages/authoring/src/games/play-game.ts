@@ -51,6 +51,7 @@ export async function playGame(
   const findings = [
     ...earlyWin(game),
     ...(narrow ? [narrow] : joinFindings(unsolved, found.finding)),
+    ...(trials.some(({ hasStrayDuty }) => hasStrayDuty) ? [strayDuty] : []),
     ...dutyFindings(trials),
     ...failures,
     ...(searches ? [...buttonFindings(game, trials), ...faultFindings(game, trials)] : []),
@@ -188,6 +189,12 @@ function solutionFindings(
   return [{ at: ["solution"], message: "the solution does not win", details, hint }];
 }
 
+const strayDuty: Finding = {
+  at: ["duty"],
+  message: "`duty` counts only in a second round with a `proof`",
+  hint: "Remove it. To judge a repair, state the duty as one of the scene's `checks`, and write an exercise that names the scene.",
+};
+
 const dutyFindings = (trials: readonly Trial[]): Finding[] =>
   trials
     .filter(({ dutyFailure }) => dutyFailure !== null)
@@ -195,7 +202,7 @@ const dutyFindings = (trials: readonly Trial[]): Finding[] =>
       at: ["duty"],
       message: "the lesson's own code does not do the goal's duty",
       details: dutyFailure!,
-      hint: "Correct its `play` or its `atEnd`. Otherwise the opponent may reject a right repair too.",
+      hint: "Correct its `play` or its `atEnd`. Otherwise the opponent rejects attempts for the wrong reason.",
     }));
 
 /** An option that already fails in the lesson's own run is reported with the cell's outputs. */

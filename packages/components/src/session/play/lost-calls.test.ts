@@ -218,9 +218,9 @@ describe("the story", () => {
 });
 
 test("the page plays the attack as one move, and Inspect has the loss", async () => {
-  const page = await openPlay("checkedInPlace");
-  page.session.edit("checkedInPlace", forgotten);
-  page.session.run("checkedInPlace");
+  const page = await openPlay("checked");
+  page.session.edit("checked", forgotten);
+  page.session.run("checked");
   await page.settle();
   void page.player.search("attack");
   await page.settle();

@@ -103,7 +103,7 @@ async function expectSettled({ page, cell, storage }) {
   expect(session.plays.searchRequest()).toBeNull();
   expect(structuredClone(play)).toEqual(play);
   const isRight = session.store.get().cells.courier.source === courier(3);
-  expect(page.mark() ?? "").not.toContain("Repaired");
+  expect(page.game()?.wasRepaired).not.toBe(true);
   if (
     cell === "loss" &&
     play.result &&
