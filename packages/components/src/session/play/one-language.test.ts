@@ -126,6 +126,7 @@ const unshown = `
   scene.beginsLate scene.yourTask scene.seeInspect scene.outsideRules scene.moveMade scene.addFault
   scene.lasting scene.alreadyDown scene.alreadyRunning scene.alreadyHeld scene.alreadyLate scene.sentBeforeLastMove
   scene.noFailures scene.allWithin scene.thatWithin scene.hasOtherFaults scene.altersPast scene.notStarted
+  scene.lostWithCrash scene.manyLostWithCrash scene.losingCall scene.losingAllCalls
   scene.allNodes scene.moreNodes scene.omittedMessages scene.oneWay scene.lateGst scene.targets
   game.rewound game.switchedRun game.eventOfOriginal game.yourAttackFails game.attackFails game.missesDuty
   game.noVerdict game.opponentWins game.reachesGoal game.attacking game.searching game.searchStopped
