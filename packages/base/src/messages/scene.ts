@@ -100,8 +100,8 @@ export const sceneMessages = {
       "The code draws random numbers, and the opponent chose extreme ones, which are rare but possible.",
     unluckyDraws: "The code draws random numbers, and this run shows what can happen with unlucky ones.",
     stillGoesOn: "After {time}, the run still goes on, so it was judged there.",
-    noAnswerYet: "{client} has no answer yet.",
-    neverAnswered: "{client} never gets an answer.",
+    noAnswerYet: "A request from {client} has no answer yet.",
+    neverAnswered: "A request from {client} never gets an answer.",
 
     // Passed and untested checks of a scene
     holdsIn: "It holds in {runs}.",

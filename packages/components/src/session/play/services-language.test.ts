@@ -175,14 +175,14 @@ test("our sentences under a failed check follow the language", () => {
   expect([finding.account.headline, finding.account.advice]).toMatchInlineSnapshot(`
     [
       "The check “nichts bleibt” fails.",
-      "The opponent's move: Lose “POST /bücher: 61 bytes” from laden to lager, at 20 ms. Ines never gets an answer.",
+      "The opponent's move: Lose “POST /bücher: 61 bytes” from laden to lager, at 20 ms. A request from Ines never gets an answer.",
     ]
   `);
   const { account, mark } = translatedFinding(finding, inLanguage("de"));
   expect([account.headline, account.advice]).toMatchInlineSnapshot(`
     [
       "Die Prüfung „nichts bleibt“ schlägt fehl.",
-      "Der Zug des Gegners: „POST /bücher: 61 Byte“ von laden an lager verlieren, bei 20 ms. Ines bekommt nie eine Antwort.",
+      "Der Zug des Gegners: „POST /bücher: 61 Byte“ von laden an lager verlieren, bei 20 ms. Eine Anfrage von Ines bekommt nie eine Antwort.",
     ]
   `);
   expect(mark.lang).toBe("de");
