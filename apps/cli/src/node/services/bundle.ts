@@ -1,26 +1,12 @@
 import { existsSync } from "node:fs";
-import { isBuiltin } from "node:module";
 import { relative } from "node:path";
 import { Mistake } from "@lightcone/simulation";
-import type { BuildFailure, Message, Plugin } from "esbuild";
+import type { BuildFailure, BuildOptions, Message, Metafile, Plugin } from "esbuild";
 import { modules, modulesName } from "./modules.ts";
+import { explainErrors, unresolvedIn } from "./problems.ts";
 
 /** A module with all its imports as CommonJS, and its source map. */
 export type Bundle = { readonly code: string; readonly map: string };
-
-/** What a service uses in place of Node's modules, by the first part of their names. */
-const replacements: Readonly<Record<string, string>> = {
-  perf_hooks: "Use the global performance.now.",
-  process: "Use the global process.env.",
-  timers: "Use the global setTimeout, or node:timers/promises.",
-  url: "Use the global URL.",
-};
-
-const otherModules =
-  "Put sockets, files and database drivers behind an interface, and load a module that passes in a replacement.";
-
-/** These modules only compute, and npm has versions of them for browsers. */
-const portable = ["assert", "path", "querystring", "string_decoder", "util"];
 
 /** Provides the simulated modules, unless the project has its own package with such a name. */
 const simulatedModules: Plugin = {
@@ -45,44 +31,43 @@ export async function bundleService(path: string, mode: string): Promise<Bundle>
       `loadService finds no file ${path}. To name it from your test, write new URL("./app.ts", import.meta.url).`,
     );
   const { build } = await import("esbuild");
+  const options = optionsFor(path, mode);
   try {
-    const { outputFiles } = await build({
-      entryPoints: [path],
-      absWorkingDir: process.cwd(),
-      outfile: "service.js",
-      bundle: true,
-      write: false,
-      format: "cjs",
-      platform: "browser",
-      target: "es2022",
-      sourcemap: "external",
-      sourcesContent: false,
-      logLevel: "silent",
-      define: { "process.env.NODE_ENV": JSON.stringify(mode) },
-      plugins: [simulatedModules],
-      supported: { "dynamic-import": false },
-    });
+    const { outputFiles } = await build(options);
     const textOf = (ending: string) => outputFiles.find((file) => file.path.endsWith(ending))!.text;
     return { code: textOf(".js").replace(/^#!/, "//"), map: textOf(".map") };
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>;
     if (errors === undefined) throw error;
-    const problems = errors.slice(0, 3).map(problemOf);
+    const problems = explainErrors(errors, await findImports(options, errors));
     throw new Mistake([`${relative(".", path)} cannot run as a service.`, ...problems].join("\n"));
   }
 }
 
-function problemOf({ text, location }: Message): string {
-  const place = location === null ? "" : `${location.file}:${location.line}: `;
-  const missing = /^Could not resolve "(.+)"$/.exec(text)?.[1];
-  if (missing !== undefined && isBuiltin(missing)) {
-    const name = missing.replace(/^node:|\/.*/g, "");
-    const advice = portable.includes(name)
-      ? `Run npm install ${name}, and import it as "${name}".`
-      : (replacements[name] ?? otherModules);
-    return `${place}it imports "${missing}", which is not simulated. ${advice}`;
-  }
-  if (text.startsWith("Top-level await"))
-    return `${place}a service has no top-level await. Move it into an async function that starts the node, and export that.`;
-  return `${place}${text}.`;
+const optionsFor = (path: string, mode: string) =>
+  ({
+    entryPoints: [path],
+    absWorkingDir: process.cwd(),
+    outfile: "service.js",
+    bundle: true,
+    write: false,
+    format: "cjs",
+    platform: "browser",
+    target: "es2022",
+    sourcemap: "external",
+    sourcesContent: false,
+    logLevel: "silent",
+    define: { "process.env.NODE_ENV": JSON.stringify(mode) },
+    plugins: [simulatedModules],
+    supported: { "dynamic-import": false },
+  }) satisfies BuildOptions;
+
+/** A failed build does not tell which file imports which, so a second one leaves out what is missing. A syntax error fails it too. */
+async function findImports(options: BuildOptions, errors: readonly Message[]): Promise<Metafile["inputs"]> {
+  const { build } = await import("esbuild");
+  const external = errors.flatMap((error) => unresolvedIn(error) ?? []);
+  return build({ ...options, external, format: "esm", sourcemap: false, metafile: true }).then(
+    ({ metafile }) => metafile.inputs,
+    () => ({}),
+  );
 }

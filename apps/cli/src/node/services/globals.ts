@@ -18,6 +18,7 @@ import { modules, modulesName } from "./modules.ts";
 import { globalName, type Places } from "./places.ts";
 import { processWith } from "./process.ts";
 import { timers } from "./timers.ts";
+import type { DefineEnv } from "./variables.ts";
 
 /** They give the same results everywhere, and return no promise. */
 const harmless = ["atob", "btoa", "TextDecoder", "TextEncoder"];
@@ -77,14 +78,14 @@ function commonGlobals(): Globals {
 }
 
 /** The global object of one node. */
-export function serviceGlobals(env: Readonly<Record<string, string>>, isQuiet = false): Globals {
+export function serviceGlobals(defineEnv: DefineEnv, isQuiet = false): Globals {
   const global = { ...commonGlobals() };
   return Object.assign(global, {
     globalThis: global,
     global,
     self: global,
     performance: Object.create(web.performance) as object,
-    process: processWith(env),
+    process: processWith(defineEnv),
     console: isQuiet ? consoles.quiet : consoles.usual,
     Function: functionIn(global),
   });
@@ -115,7 +116,7 @@ type Names = { readonly present: ReadonlySet<string>; readonly absent: ReadonlyS
 let names: Names | undefined;
 
 function findNames(): Names {
-  const global = serviceGlobals({});
+  const global = serviceGlobals((process) => Object.assign(process, { env: {} }));
   const absent = [...Object.getOwnPropertyNames(globalThis), ...sometimesInNode].filter(
     (name) => !(name in global),
   );

@@ -231,6 +231,98 @@ describe("a mistake names the user's file and line", () => {
   });
 });
 
+describe("an import that cannot be simulated", () => {
+  const packages = {
+    "node_modules/pg/index.js": 'require("util"); require("pg-pool"); require("pg-native");',
+    "node_modules/pg-pool/index.js": 'require("tls"); require("node:net"); require("net");',
+    "node_modules/@web/server/index.js": 'require("node:http");',
+    "node_modules/pretty/index.js": 'require("util"); require("path");',
+    "node_modules/prefixed/index.js": 'require("node:util");',
+    "my café/store.ts": 'import "pg";',
+  };
+
+  async function problemsOf(app) {
+    const { message } = await loadService(project(app, packages)).catch((error) => error);
+    return message
+      .replaceAll(/^.*my café\//gm, "")
+      .split("\n")
+      .slice(1);
+  }
+
+  it("is named as the user has imported it, with one advice and nothing to install", async () =>
+    expect(
+      await problemsOf('import "node:util"; import "pretty"; import "./store.ts"; import "@web/server";'),
+    ).toEqual([
+      `store.ts: it imports "pg", which is not simulated, because it needs Node's net, tls.`,
+      `app.ts: it imports "@web/server", which is not simulated, because it needs Node's http.`,
+      expect.stringMatching(/^Put a driver .* behind an interface.* Express or Fastify.* Hono/),
+    ]));
+
+  it("is named beside other mistakes", async () =>
+    expect((await problemsOf('import "pg"; import "./absent.ts"; await 1;')).join("\n")).toMatch(
+      /^app.ts: it imports "pg"(?=.*top-level await)(?=.*absent\.ts)/s,
+    ));
+
+  it("hides the advice to install also if it is a module of Node", async () =>
+    expect(await problemsOf('import "pretty"; import "node:fs";')).toEqual([
+      expect.stringContaining('app.ts:1: it imports "node:fs"'),
+    ]));
+
+  it("differs from a package for which npm has all that is missing", async () => {
+    expect(await problemsOf('import "pretty";')).toEqual([
+      `app.ts: it imports "pretty", which needs Node's path, util. Run npm install path util.`,
+    ]);
+    expect((await problemsOf('import "prefixed";'))[0]).toContain('"prefixed", which is not simulated');
+  });
+});
+
+describe("a variable that is not set", () => {
+  const packages = {
+    "node_modules/settings/index.js": `exports.isVerbose = process.env.DEBUG;
+      exports.parse = (env) => env.BANK_URL ?? "http://localhost:4000";`,
+  };
+  const advice = "found no BANK_URL in process.env. If that is the cause, use the option env of loadService.";
+
+  async function shopWith(url, env) {
+    const file = project(
+      `import { parse } from "settings";
+      export const bank = () => () => new Response("paid");
+      export default () => async () => fetch(${url});`,
+      packages,
+    );
+    const services = {
+      shop: await loadService(file, { env }),
+      bank: await loadService(file, { export: "bank" }),
+    };
+    const options = { nodes: ["shop", "bank"], specification: null, harsh: [], seeds: 1, shrink: false };
+    const mix = [{ operation: { method: "POST", path: "/orders" } }];
+    return judgmentText(testService(defineServices(services), { ...options, mix }));
+  }
+
+  it.each([
+    'process.env.BANK_URL ?? "http://localhost:4000"',
+    '(({ BANK_URL = "http://127.0.0.1" }) => BANK_URL)(process.env)',
+    "parse(process.env)",
+    'process.env.BANK_URL + "/pay"',
+  ])("is named in the verdict, with the option that sets it: %s", async (url) => {
+    expect(await shopWith(url)).toContain(advice);
+    expect(await shopWith(url, { BANK_URL: "http://bank" })).toMatch(/^✓(?!.*process\.env)/s);
+  });
+
+  it("is named in the error of simulate", () =>
+    expect(valueOf('await fetch(process.env.BANK_URL ?? "http://localhost")')).rejects.toThrow(advice));
+
+  it("is not named if only a package has looked for it", async () =>
+    expect(await shopWith('"http://localhost"')).toMatch(/^✗(?!.*process\.env).*there is no "localhost"/s));
+
+  it("can be set, copied and replaced", async () =>
+    expect(
+      await valueOf(
+        '[(process.env.A ??= "1"), structuredClone(process.env).A, (process.env = { B: "2" }, process.env)]',
+      ),
+    ).toEqual(["1", "1", { B: "2" }]));
+});
+
 describe("the habits of packages", () => {
   it("ends the run at a bug that a framework logs, but only if it answers with 500", async () => {
     const file = project(`export default () => ({ url }) => {

@@ -8,6 +8,7 @@ import { checkedOptions } from "@lightcone/simulation/parts";
 import { bundleService } from "./bundle.ts";
 import { evaluatorOf, serviceGlobals } from "./globals.ts";
 import { placesIn } from "./places.ts";
+import { watchVariables } from "./variables.ts";
 
 export type LoadServiceOptions = {
   /** The export that is the service. Default "default". */
@@ -41,10 +42,11 @@ export async function loadService(
   const bundle = await bundleService(path, env.NODE_ENV);
   const { addPlace, ...places } = placesIn(bundle);
   const evaluate = evaluatorOf(bundle.code, places);
+  const { defineEnv, addAdvice } = watchVariables(env, places);
 
   const service = (context: ServiceContext) => {
     const module = { exports: {} as Record<string, unknown> };
-    evaluate(serviceGlobals(env, options.quiet), module);
+    evaluate(serviceGlobals(defineEnv, options.quiet), module);
     const value = module.exports[exported];
     if (typeof (Object(value) as { fetch?: unknown }).fetch === "function") return value as never;
     if (typeof value === "function") return (value as Service)(context);
@@ -53,7 +55,11 @@ export async function loadService(
       `${relative(".", path)} has no service as its export "${exported}"; it exports ${names}. Export an object with fetch, or a function that starts the node.`,
     );
   };
-  return Object.assign(service, { [placeInStack]: addPlace });
+  function explain(error: unknown): void {
+    addPlace(error);
+    addAdvice(error);
+  }
+  return Object.assign(service, { [placeInStack]: explain });
 }
 
 function pathOf(file: unknown): string {

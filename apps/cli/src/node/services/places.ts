@@ -36,7 +36,7 @@ export function placesIn(bundle: Bundle) {
     return isMapped ? `line ${entry.originalLine + 1} of ${unescape(entry.originalSource)}` : null;
   }
 
-  function siteOf(line: number, column: number): string | null {
+  function siteOf(line: number, column?: number): string | null {
     const place = placeOf(line, column);
     return place !== null && isOwn(place) ? place : null;
   }

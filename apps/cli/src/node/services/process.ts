@@ -2,6 +2,7 @@
 import { EventEmitter } from "node:events";
 import { web } from "@lightcone/services";
 import { running, unsupported } from "@lightcone/services/loader";
+import type { DefineEnv } from "./variables.ts";
 
 function nextTick(callback: (...values: unknown[]) => void, ...values: unknown[]): void {
   if (typeof callback !== "function") throw new TypeError("process.nextTick needs a function.");
@@ -24,11 +25,12 @@ function refuseRescue(event: unknown): void {
     );
 }
 
-export const processWith = (env: Readonly<Record<string, string>>): object =>
-  Object.assign(new EventEmitter().on("newListener", refuseRescue), {
-    [Symbol.toStringTag]: "process",
-    env: { ...env },
-    versions: {},
-    nextTick,
-    hrtime,
-  });
+export const processWith = (defineEnv: DefineEnv): object =>
+  defineEnv(
+    Object.assign(new EventEmitter().on("newListener", refuseRescue), {
+      [Symbol.toStringTag]: "process",
+      versions: {},
+      nextTick,
+      hrtime,
+    }),
+  );
