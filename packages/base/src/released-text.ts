@@ -68,7 +68,7 @@ export function readSite(site: string): { readonly cell: string; readonly line: 
 
 /** Finds "reset by bank" in the name of a service's timer, such as "reset by bank (call 2)". Null for any other timer. */
 export function readConnectionEnd(name: string): string | null {
-  const isConnectionEnd = /^(?:refused|reset|closed|abandoned) by /.test(name);
+  const isConnectionEnd = /^(?:refused|reset|closed|ignored|abandoned) by /.test(name);
   return isConnectionEnd ? name.replace(/ \(call \d+\)$/, "") : null;
 }
 

@@ -1,7 +1,19 @@
-/** The calls that one node makes, as messages. A call that gets no answer waits until its signal aborts it or its connection ends. */
+/**
+ * The calls that one node makes, as messages. A call that gets no answer waits until its signal aborts it or its connection ends,
+ * and in a loaded module at most as long as in Node.
+ */
 import { didYouMean } from "@lightcone/base";
 import type { ConnectionEnd } from "@lightcone/simulation/parts";
+import {
+  connectionErrors,
+  failureWith,
+  fetchFailed,
+  HEADERS_TIMEOUT_MS,
+  headersOverflow,
+  headersTimeout,
+} from "./call-errors.ts";
 import { nodeAt } from "./hosts.ts";
+import { findSendError, hasTooLargeHeaders } from "./http-limits.ts";
 import { requireAwaited } from "./missing-await.ts";
 import type { Process } from "./process.ts";
 import { runningIfAny, unsupported } from "./running.ts";
@@ -37,15 +49,6 @@ class PendingResponse extends SimulatedPromise<Response> {
 
 const MOST_LISTED = 3;
 
-/** The causes that Node's `fetch` gives. */
-export const connectionErrors: Readonly<Record<ConnectionEnd, object>> = {
-  refused: { code: "ECONNREFUSED", message: "connect ECONNREFUSED", syscall: "connect" },
-  reset: { code: "ECONNRESET", message: "read ECONNRESET", syscall: "read" },
-  closed: { code: "UND_ERR_SOCKET", message: "other side closed", name: "SocketError" },
-};
-
-const fetchFailed = (cause: unknown) => new TypeError("fetch failed", { cause });
-
 type Resolvers = {
   readonly resolve: (response: Response) => void;
   readonly reject: (error: unknown) => void;
@@ -54,7 +57,7 @@ type Resolvers = {
 type OpenCall = {
   readonly to: string;
   readonly end: (answer: Answer) => void;
-  readonly fail: (error: unknown) => void;
+  readonly disconnect: (how: ConnectionEnd) => void;
 };
 
 export class Calls {
@@ -97,18 +100,29 @@ export class Calls {
     requireAwaited(pathname + search, "the URL");
     const to = this.nodeAt(hostname);
     const { signal } = request;
-    const { run, site } = this.process;
+    const { run, site, timers, platform, effects } = this.process;
     if (signal.aborted) run.noteAbortedCall(to, site);
     signal.throwIfAborted();
     const content = contentOf(request);
+    const sendError = platform && findSendError(request, content);
+    if (sendError !== null) return reject(sendError);
     // A correct length is left out of the content.
     if (content.body && content.headers?.["content-length"] !== undefined)
       return reject(fetchFailed(new Error("Request body length does not match content-length header")));
     const id = ++this.lastId;
     const line = `${request.method} ${pathname}${search}`;
     const message: Call = { type: "Call", id, request: line, ...content };
+    const sending = { type: "send", to, message } as const;
+    const giveUp = (error: unknown) => {
+      run.tell(`gave up on “${line.slice(0, 60)}” to ${to}`);
+      run.connections?.abandon(message);
+      fail(error);
+    };
+    const limit =
+      platform && timers.start("fetch", HEADERS_TIMEOUT_MS, () => giveUp(failureWith(headersTimeout)));
     const close = () => {
       this.open.delete(id);
+      if (limit !== null) timers.remove(limit);
       run.connections?.forget(message);
       signal.removeEventListener("abort", abort);
     };
@@ -117,12 +131,16 @@ export class Calls {
       reject(error);
     };
     const abort = () => {
-      run.tell(`gave up on “${line.slice(0, 60)}” to ${to}`);
-      run.connections?.abandon(message);
+      if (this.process.effects !== effects) return giveUp(signal.reason);
+      // Node writes a request only after the promise jobs of the event that has made it.
+      effects.splice(effects.lastIndexOf(sending), 1);
+      run.noteAbortedCall(to, site);
       fail(signal.reason);
     };
+    const disconnect = (how: ConnectionEnd) => fail(failureWith(connectionErrors[how](urlIn(request))));
     const end = (answer: Answer) => {
       close();
+      if (platform !== null && hasTooLargeHeaders(answer)) return reject(failureWith(headersOverflow));
       try {
         const next = redirected(request, answer.status, answer.headers?.["location"], redirects);
         if (next !== null) return this.send(next, redirects + 1, { resolve, reject });
@@ -132,9 +150,9 @@ export class Calls {
       resolve(receivedResponse(answer, request, redirects > 0));
     };
     signal.addEventListener("abort", abort);
-    this.open.set(id, { to, end, fail });
+    this.open.set(id, { to, end, disconnect });
     run.connections?.open(message, to);
-    this.process.effects.push({ type: "send", to, message });
+    effects.push(sending);
   }
 
   /** A late or repeated answer changes nothing. */
@@ -145,8 +163,7 @@ export class Calls {
   /** `key` is that of the kernel's timer, such as "by bank (call 7)". */
   disconnect(how: ConnectionEnd, key: string): void {
     const id = Number(/(\d+)\)$/.exec(key)![1]);
-    const cause = Object.assign(new Error(), connectionErrors[how]);
-    this.open.get(id)?.fail(fetchFailed(cause));
+    this.open.get(id)?.disconnect(how);
   }
 
   private nodeAt(hostname: string): string {

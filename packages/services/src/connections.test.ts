@@ -84,8 +84,8 @@ test("a refused call is never handled, not even as a duplicate", () => {
 
 test("a dead machine is silent, and seeds take turns if both can die", () => {
   const endOf = (options, seed) => lastState(runWith([down(5)], options, seed), "A").end;
-  expect(endOf({}, 1)).toBe("TimeoutError");
-  expect([1, 2].map((seed) => endOf({ crashes: "both" }, seed))).toEqual(["ECONNREFUSED", "TimeoutError"]);
+  expect(endOf({ crashes: "machine" }, 1)).toBe("TimeoutError");
+  expect([1, 2].map((seed) => endOf({}, seed))).toEqual(["ECONNREFUSED", "TimeoutError"]);
 });
 
 test("a story tells a refusal", () => {
@@ -104,7 +104,7 @@ test("captions speak of calls and data, and not of a timeout that ended nothing"
     "found its connection refused by B",
     "did nothing visible",
   ]);
-  expect(captionsOf(runWith([down(5)], {}))).toEqual(["gave up on “GET /” to B"]);
+  expect(captionsOf(runWith([down(5)], { crashes: "machine" }))).toEqual(["gave up on “GET /” to B"]);
   const saving = `return { async A({ store }) { await store.set("a", 1); await Promise.all([store.get("a"), store.delete("b")]) } }`;
   expect(captionsOf(runOf(saving))).toEqual(["saved “a”", "read “a” and deleted “b”"]);
 });

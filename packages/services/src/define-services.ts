@@ -17,7 +17,8 @@ import {
   type Untyped,
 } from "@lightcone/simulation/parts";
 import { labelOf, viewOf } from "./appearance.ts";
-import { type Answer, type Call, connectionErrors } from "./calls.ts";
+import { connectionErrors } from "./call-errors.ts";
+import type { Answer, Call } from "./calls.ts";
 import { placeInStack } from "./compile/place-in-stack.ts";
 import { emptySnapshot, type Snapshot, withoutValues } from "./disk.ts";
 import { addPlace } from "./errors.ts";
@@ -27,6 +28,7 @@ import { Server } from "./server.ts";
 import { readSurroundings } from "./surroundings.ts";
 import type { Service, ServiceState } from "./types.ts";
 import { type TimerKind, timerKinds } from "./timers.ts";
+import { writtenTimesOf } from "./written-times.ts";
 
 type ServiceProtocol<Facts> = Protocol<ServiceState<Facts>, Call | Answer, TimerKind>;
 
@@ -52,11 +54,11 @@ export type ServiceOptions<Facts = Record<string, Untyped>> = Pick<
   readonly entry?: string;
   /**
    * What a crash stops. A dead "machine" is silent. Calls to a dead "process" fail with `TypeError: fetch failed`. With
-   * "both", odd seeds stop processes and even seeds stop machines. Default "machine", but `testService` uses "both" for
-   * loaded modules.
+   * "both", odd seeds stop processes and even seeds stop machines. Default "machine" in cells, and "both" for loaded
+   * modules.
    */
   readonly crashes?: "machine" | "process" | "both";
-  /** The date in UTC at which runs begin. Default "1970-01-01", but `testService` uses "2025-01-15T12:00:00Z" for loaded modules. */
+  /** The date in UTC at which runs begin. Default "1970-01-01" in cells, and "2025-01-15T12:00:00Z" for loaded modules. */
   readonly startDate?: string;
 };
 
@@ -88,7 +90,7 @@ const SEED_BYTES = 4;
  * `fetch` sends one message for the call and one for the answer. Bodies are texts. Timers
  * use the node's clock and wait at least 1 ms. `Date` is in UTC, and needs a model with clocks. Random numbers depend
  * only on the seed and the node. A `fetch` without its `await`, or a wait for a promise from outside the simulation,
- * ends the run.
+ * ends the run. Without a signal, a call that gets no answer waits forever in a cell, and fails as in Node in a loaded module.
  *
  * @example
  * const greeting = defineServices({
@@ -128,6 +130,7 @@ export function protocolOf<Facts>(
   const isLoaded = Object.values(services).some((service) => placeInStack in service);
   const surroundings = {
     ...readSurroundings({ crashes, startDate }, isLoaded),
+    ...(isLoaded && { writtenTimesMs: Object.values(services).flatMap(writtenTimesOf) }),
     ...(patienceMs !== undefined && { patienceMs }),
     ...(tables && { tables }),
   };

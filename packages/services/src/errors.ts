@@ -4,7 +4,7 @@ import { type Process, wordsOf } from "./process.ts";
 import type { Service } from "./types.ts";
 import { Response } from "./web/messages.ts";
 
-/** The words for a value that a handler has thrown. Some frameworks send a thrown `Response`, so people expect that. */
+/** The words for a value that a handler has thrown. Tables and some frameworks send a thrown `Response`, but servers in Node do not. */
 export const explained = (error: unknown): string =>
   error instanceof Response
     ? `a Response with the status ${error.status}, which must be returned instead`

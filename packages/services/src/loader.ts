@@ -5,3 +5,4 @@ export { dateFields } from "./web/date.ts";
 export { CustomEvent, Event, EventTarget } from "./web/events.ts";
 export type { Platform } from "./web/platform.ts";
 export { defineHidden } from "./web/tags.ts";
+export { writtenTimes } from "./written-times.ts";

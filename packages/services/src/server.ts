@@ -5,6 +5,7 @@ import type { Answer, Call } from "./calls.ts";
 import { countError, explained } from "./errors.ts";
 import { report } from "./facts.ts";
 import { adviceOnName, isAddressable, nodeAt } from "./hosts.ts";
+import { hasTooLargeHeaders, methods } from "./http-limits.ts";
 import { type Clients, type Incoming, locationOf, redirected } from "./operations.ts";
 import { isBug, type Process, wordsOf } from "./process.ts";
 import { behind } from "./stand-ins.ts";
@@ -62,9 +63,16 @@ export class Server {
       if (!this.controllers.has(key)) this.controllers.set(key, new AbortController());
       return this.controllers.get(key)!.signal;
     };
-    // Node's server knows "PATCH", but not "patch".
-    if (method === method.toUpperCase()) this.handle({ path, method, headers, body }, send, signal);
-    else send(new Response(null, { status: 400 }));
+    const status = this.findRefusal(call, method, path);
+    if (status === null) this.handle({ path, method, headers, body }, send, signal);
+    else send(new Response(null, { status }));
+  }
+
+  /** The status with which Node's server answers without asking the handler. It knows "PATCH", but not "patch". */
+  private findRefusal(call: Call, method: string, path: string): number | null {
+    if (this.process.platform === null) return method === method.toUpperCase() ? null : 400;
+    if (!methods.includes(method)) return 400;
+    return hasTooLargeHeaders(call, path) ? 431 : null;
   }
 
   /** A caller has given up or died. */
@@ -105,7 +113,7 @@ export class Server {
     signal?: () => AbortSignal,
   ): void {
     const { process } = this;
-    const respond = (result: unknown) => {
+    const respond = (result: unknown): void => {
       const response = behind(result);
       if (!(response instanceof Response))
         return process.fail(
@@ -117,6 +125,9 @@ export class Server {
         process.fail(
           `the body of the response to ${method} ${path} has already been read or sent. Make a new Response for each request, or call clone() first.`,
         );
+      // A fetched body cannot be passed on after the abort of its call.
+      if (process.platform !== null && response.body?.signal?.aborted)
+        return respondToError(response.body.signal.reason);
       const { status } = response;
       if (status === 500 && process.loggedBug !== null) process.stop(process.loggedBug);
       if (status >= 400)
@@ -125,6 +136,21 @@ export class Server {
           `${process.name} answered ${kindOfOperation({ method, path })} with ${status}`,
         );
       send(response);
+    };
+    const respondToError = (error: unknown): void => {
+      if (isBug(error)) process.stop(error);
+      process.loggedBug = null;
+      countError(process, "threw", error);
+      if (error instanceof Response)
+        process.run.warn({
+          message: `The service "${process.name}" throws a Response for ${kindOfOperation({ method, path })}, and so answers with the status 500.`,
+          hint: "Return the Response instead of throwing it.",
+        });
+      const message = wordsOf(error);
+      const place = process.throwSites.get(error) ?? { site: process.site, isAwaited: false };
+      process.run.keepError({ node: process.name, message: explained(error), ...place, error });
+      const released = process.platform === null ? releasedWordsOf(error) : undefined;
+      respond(new Response(released ?? message, { status: 500 }));
     };
     void this.started
       .then((started) => {
@@ -136,21 +162,7 @@ export class Server {
         if (signal !== undefined) deferSignal(request, signal);
         return this.handlerIn(started)(request as Parameters<Handler>[0], this.context);
       })
-      .then(respond, (error: unknown) => {
-        if (isBug(error)) process.stop(error);
-        process.loggedBug = null;
-        countError(process, "threw", error);
-        if (error instanceof Response)
-          process.run.warn({
-            message: `The service "${process.name}" throws a Response for ${kindOfOperation({ method, path })}, and so answers with the status 500.`,
-            hint: "Return the Response instead of throwing it.",
-          });
-        const message = wordsOf(error);
-        const place = process.throwSites.get(error) ?? { site: process.site, isAwaited: false };
-        process.run.keepError({ node: process.name, message: explained(error), ...place, error });
-        const released = process.platform === null ? releasedWordsOf(error) : undefined;
-        respond(new Response(released ?? message, { status: 500 }));
-      });
+      .then(respond, respondToError);
   }
 
   private handlerIn(started: unknown): Handler {

@@ -11,7 +11,7 @@ type Options = {
 /** 2025-01-15T12:00:00Z. */
 const usualEpochMs = 1_736_942_400_000;
 
-/** Loaded modules are written for real servers, so `testService` gives them realistic defaults. */
+/** Loaded modules are written for real servers, so they get realistic defaults. */
 export function readSurroundings(options: Options, isLoaded: boolean): Surroundings {
   checkedOptions("defineServices", options, { crashes: "any", startDate: "text" });
   const { crashes, startDate } = options;
@@ -19,11 +19,13 @@ export function readSurroundings(options: Options, isLoaded: boolean): Surroundi
     throw new Mistake(
       `defineServices({ crashes }) is ${String(crashes)}: give "machine", "process" or "both".`,
     );
-  const epochMs = startDate === undefined ? undefined : epochOf(startDate);
+  const usual: Surroundings = isLoaded
+    ? { crashes: "both", epochMs: usualEpochMs, isLoaded }
+    : { crashes: "machine", epochMs: 0 };
   return {
-    crashes: crashes ?? "machine",
-    epochMs: epochMs ?? 0,
-    ...(isLoaded && { inTests: { crashes: crashes ?? "both", epochMs: epochMs ?? usualEpochMs } }),
+    ...usual,
+    ...(crashes !== undefined && { crashes }),
+    ...(startDate !== undefined && { epochMs: epochOf(startDate) }),
   };
 }
 

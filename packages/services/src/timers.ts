@@ -1,7 +1,7 @@
 /** The timers of one node, as timers of the kernel. Each is named after the line that set it, so that stories can tell them apart. */
 import type { Process } from "./process.ts";
 
-export const timerKinds = ["wait", "interval", "timeout", "store"] as const;
+export const timerKinds = ["wait", "interval", "timeout", "store", "fetch"] as const;
 export type TimerKind = (typeof timerKinds)[number];
 
 type Timer = {
@@ -50,7 +50,13 @@ export class Timers {
   /** Only timers of these kinds have ids that a service knows. */
   cancel(id: unknown): void {
     const timer = this.byId.get(id as number);
-    if (timer?.kind !== "wait" && timer?.kind !== "interval") return;
+    if (timer?.kind === "wait" || timer?.kind === "interval") this.remove(timer.id);
+  }
+
+  /** Cancels a timer of any kind, unless it has fired. */
+  remove(id: number): void {
+    const timer = this.byId.get(id);
+    if (timer === undefined) return;
     this.forget(timer);
     this.process.effects.push({ type: "cancelTimer", timer: timer.kind, key: timer.key });
   }

@@ -93,12 +93,12 @@ test("loaded services meet failed connections, which are not bugs", () => {
   expect(judged(polling, scenario, { always, crashes: "machine" }).passes).toBe(true);
 });
 
-test("testService has a realistic date, and simulate can ask for one", () => {
+test("loaded services have a realistic date, in testService as in simulate", () => {
   const code = `return { A({ report }) { report({ year: new Date().getUTCFullYear() }); return () => new Response("") } }`;
   expect(judged(code, {}, { always: { "it is 2025": ([a]) => a.state.year === 2025 } }).passes).toBe(true);
   const yearWith = (options) =>
     lastState(simulate(servicesIn(code, options).protocol, { nodes: 1, model }), "A").year;
-  expect([yearWith({}), yearWith({ startDate: "2031-05-06" })]).toEqual([1970, 2031]);
+  expect([yearWith({}), yearWith({ startDate: "2031-05-06" })]).toEqual([2025, 2031]);
 });
 
 describe("a fact", () => {

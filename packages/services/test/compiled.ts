@@ -24,8 +24,9 @@ export const model = systemModel({
   failures: crashRecovery({ f: 1 }),
 });
 
+/** Runs services with the defaults of a cell. */
 export function runOf(code, options = {}) {
-  const { protocol, nodes } = servicesIn(code);
+  const { protocol, nodes } = servicesIn(code, { crashes: "machine", startDate: "1970-01-01" });
   return simulate(protocol, { nodes, model, ...options });
 }
 

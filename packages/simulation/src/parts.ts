@@ -53,7 +53,7 @@ export {
   surroundingsOf,
   withSurroundings,
 } from "./protocol/live.ts";
-export type { ConnectionEnd } from "./engine/live/connections.ts";
+export { CONNECT_TIMEOUT_MS, type ConnectionEnd } from "./engine/live/connections.ts";
 export { type LiveRun, liveRun, type NodeReports } from "./engine/live/live-run.ts";
 export { describeServices, factGapsIn } from "./sweep/facts-and-errors.ts";
 export { hiddenTimerText, httpText, isIdleTimer, timerDeedOf } from "./trace/live-story.ts";
@@ -72,6 +72,8 @@ export type { GeneratedRequest, Limits, Scenarios } from "./views/scenarios.ts";
 export type { SceneFault } from "./views/scene-faults.ts";
 export { endOfRun } from "./views/narration.ts";
 export { type Interceptor, type SentMessage, UnseenRun } from "./engine/unseen-run.ts";
+export { isRedirect } from "./clients/redirect.ts";
+export type { Rest } from "./clients/workload.ts";
 export { type Draws, drawsOf, shuffled } from "./faults/random-plan.ts";
 export { deferRun } from "./runs/defer-run.ts";
 export { shownRunOf } from "./trace/shown-run.ts";

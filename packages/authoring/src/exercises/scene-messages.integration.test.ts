@@ -232,9 +232,11 @@ test("a goal with one move too few is reported at the goal", async () => {
 });
 
 test("a Response that only a case throws gets a warning at the throw", async () => {
-  const text = withCase('{ requests: [ann, { client: "Bo", operation: "GET /seat" }] }');
+  const text = withCase('{ requests: [ann, { client: "Bo", at: "seats", operation: "GET /seat" }] }');
   const { run } = ticketCourse({
-    [lessonFile]: text.replace("buy() }", 'buy(),\n"GET /seat"() {\nthrow new Response(""); } }'),
+    [lessonFile]: text
+      .replaceAll("{ app, shop }", "{ app, shop, seats }")
+      .replace("buy() };", 'buy() };\nconst seats = () => () => {\nthrow new Response(""); };'),
   });
   await run("record");
   expect(await run("check")).toMatch(/^0 [^]*mdx:18:1 +warning: .*throws a Response/);

@@ -122,22 +122,33 @@ test("a route for GET answers HEAD without a body, unless HEAD has its own", () 
 });
 
 test.each([
-  ["GET /files/*", '"*" is not a pattern'],
-  ["GET /files/*.png", '"*.png" is not a pattern'],
-  ["GET /p/{id}", '"{id}" is not a pattern'],
-  ["GET /p/[id]", '"[id]" is not a pattern'],
-  ["GET /p/img-:id", '"img-:id" is not a pattern'],
-  ["GET /p/:id.json", 'All of "id.json" is the name of a parameter'],
-  ["GET /p/:from-:to", 'All of "from-:to" is the name of a parameter'],
-  ["GET /p/:rest+", 'All of "rest+" is the name of a parameter'],
+  ["GET /files/*", '"*" is a pattern'],
+  ["GET /files/*.png", '"*.png" is a pattern'],
+  ["GET /p/{id}", '"{id}" is a pattern'],
+  ["GET /p/[id]", '"[id]" is a pattern'],
+  ["GET /p/img-:id", '"img-:id" is a pattern'],
+  ["GET /p/:id.json", '":id.json" is more than the name of a parameter'],
+  ["GET /p/:from-:to", '":from-:to" is more than the name of a parameter'],
+  ["GET /p/:rest+", '":rest+" is more than the name of a parameter'],
+  ["GET /p/:id/:id", 'Two parameters are called ":id"'],
+  ["GET /p/../q", 'No address keeps ".."'],
+  ["GET /p/:id?", "without a query"],
+  ["GET /p?a=1", "without a query"],
+  ["get /p", "a method in capitals"],
+  ["* /p", "a method in capitals"],
   ["ALL /p", "one route for each method"],
-])("the key %s gets a warning, and the run goes on", (key, advice) => {
-  const { captions, warnings } = calling("return 1;", `{ "${key}": () => 1 }`);
-  expect(warnings).toEqual([expect.stringContaining(advice)]);
-  expect(captions.at(-1)).toBe("Ann reads “1”.");
+  ["POSTT /p", "No call can have the method POSTT"],
+  ["TRACE /p", "No call can have the method TRACE"],
+])("the key %s is refused by name, also if start returns it", (key, advice) => {
+  const table = `{ "${key}": () => 1 }`;
+  for (const bank of [table, `{ start: () => (${table}) }`]) {
+    const { error } = run(`simulateServices({ bank: ${bank} })`);
+    expect(error.message).toContain(`"${key}"`);
+    expect(error.message).toContain(advice);
+  }
 });
 
-test("ordinary keys get no warning", () => {
+test("ordinary keys are accepted", () => {
   const keys = [
     "GET /",
     "GET /a.json",
@@ -149,12 +160,36 @@ test("ordinary keys get no warning", () => {
   expect(calling("", `{ ${keys.map((key) => `"${key}"() {}`).join()} }`).warnings).toEqual([]);
 });
 
-test("a thrown Response gets a warning, and its answer stays as courses have recorded it", () => {
-  const { captions, warnings } = calling('throw Response.json("sold out", { status: 409 });', "{}");
-  expect(warnings).toEqual([
-    'The service "shop" throws a Response for POST /a, and so answers with the status 500. Return the Response instead of throwing it.',
-  ]);
-  expect(captions.at(-1)).toBe("Ann gets the error “[object Response]”.");
+test.each(["", "await sleep(5);"])("a route sends the Response that it throws %s", (before) => {
+  const { captions, warnings } = calling(`${before} throw Response.json("sold out", { status: 409 });`, "{}");
+  expect(warnings).toEqual([]);
+  expect(captions.at(-1)).toBe("Ann gets the error “sold out”.");
+});
+
+test("a route can throw the answer of another service, whose status stays", () => {
+  const { captions } = calling(
+    'return (await fetch("http://bank/a")).status;',
+    `{ async "GET /a"() { throw await fetch("http://bank/b"); }, "GET /b"() { throw new Response("", { status: 402 }); } }`,
+  );
+  expect(captions.at(-1)).toBe("Ann reads “402”.");
+});
+
+test("a handler's thrown Response becomes the status 500 as in Node, with a warning", () => {
+  const { captions, warnings } = calling(
+    'return (await fetch("http://bank/a")).status;',
+    '() => () => { throw new Response("", { status: 409 }); }',
+  );
+  expect(warnings).toEqual([expect.stringContaining('The service "bank" throws a Response for GET /a')]);
+  expect(captions.at(-1)).toBe("Ann reads “500”.");
+});
+
+test("a cell's call without a signal outlasts the limits of Node", () => {
+  const { captions } = calling(
+    'return fetch("http://bank/a").catch(() => "failed");',
+    '{ "GET /a": () => 1 }',
+    'patienceMs: 3_600_000, faults: [crash("bank", { atMs: 1 })]',
+  );
+  expect(captions.at(-1)).toBe("Ann has had no answer, and gives up.");
 });
 
 test.each(['"POST /a"', '{ method: "POST", path: "/a" }'])(

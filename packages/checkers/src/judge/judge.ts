@@ -11,8 +11,8 @@ import {
 import {
   checkedOptions,
   type AnyProtocol,
-  withSurroundings,
   checkProtocol,
+  isLive,
   surroundingsOf,
   type Tagged,
   withHeartbeat,
@@ -165,7 +165,7 @@ const functionsFor = (verbs: Host) => ({
     protocol: Protocol<State, Message, Timer>,
     options: ServiceOptions<NoInfer<State>>,
   ): Judgment =>
-    runTest(checksOfService(protocol as never, options as never, verbs), { stopAtFailure: true }, verbs),
+    runTest(checksOfService(protocol as never, options as never, verbs, { followsTimes: true }), { stopAtFailure: true }, verbs),
 
   /**
    * The checks of `testService`, one for each scenario, so that a test can put other checks beside them.
@@ -179,7 +179,7 @@ const functionsFor = (verbs: Host) => ({
   serviceChecks: <State, Message extends Tagged, Timer extends string>(
     protocol: Protocol<State, Message, Timer>,
     options: ServiceOptions<NoInfer<State>>,
-  ): Readonly<Record<string, Check>> => checksOfService(protocol as never, options as never, verbs),
+  ): Readonly<Record<string, Check>> => checksOfService(protocol as never, options as never, verbs, { followsTimes: false }),
 });
 
 /**
@@ -230,20 +230,21 @@ function runTest(checks: Checks, options: JudgeOptions, host: Host): Judgment {
 }
 
 function checksOfService(
-  given: AnyProtocol,
+  protocol: AnyProtocol,
   options: ServiceOptions<unknown>,
   { score: { meter } }: Host,
+  { followsTimes }: { readonly followsTimes: boolean },
 ): Record<string, Check> {
-  checkProtocol(given);
-  const protocol = inTests(given);
-  const checks = readScenarios(options, surroundingsOf(given)).map((scenario) => {
+  checkProtocol(protocol);
+  const scenarios = readScenarios(options, surroundingsOf(protocol), { isAsync: isLive(protocol), followsTimes });
+  const checks = scenarios.map((scenario) => {
     const withSeeds = (choice: SeedChoice, id: string) => {
       const chosen = Object.fromEntries(Object.entries(choice).filter(([, value]) => value !== undefined));
       return runScenario(protocol, { ...scenario, id }, { ...options, ...chosen }, meter ?? null);
     };
     const demands = {
-      protocol: given.name,
-      eventually: Object.keys(given.eventually ?? {}),
+      protocol: protocol.name,
+      eventually: Object.keys(protocol.eventually ?? {}),
       progress: scenario.progress !== false,
     };
     return [
@@ -252,11 +253,6 @@ function checksOfService(
     ] as const;
   });
   return Object.fromEntries(checks);
-}
-
-function inTests(protocol: AnyProtocol): AnyProtocol {
-  const surroundings = surroundingsOf(protocol).inTests;
-  return surroundings ? withSurroundings(protocol, surroundings) : protocol;
 }
 
 const notRun = { passes: false, says: null, reason: null, code: null, shows: null, skipped: true } as const;

@@ -13,7 +13,7 @@ import { SimulatedPromise } from "../web/promise.ts";
 import { URLSearchParams } from "../web/search-params.ts";
 import { percentDecoded } from "../web/utf8.ts";
 import { parsedBody, responseOf, withoutBody } from "./bodies.ts";
-import { doubtAbout } from "./patterns.ts";
+import { flawInKey } from "./patterns.ts";
 import { keepState, type Tools } from "./table-state.ts";
 
 type Route = (
@@ -31,8 +31,8 @@ type Table = { readonly [route: `${string} /${string}`]: Route };
 
 /**
  * A server for `simulateServices`, as a table of routes such as "GET /parcels/:id". The first route that fits a request
- * answers it. It may be async, and returns a `Response` or a value that is sent as JSON. An unknown path gets the status
- * 404, and an unknown method 405. A route for GET also answers HEAD.
+ * answers it. It may be async, and returns a `Response` or a value that is sent as JSON. A thrown `Response` is sent too. An
+ * unknown path gets the status 404, and an unknown method 405. A route for GET also answers HEAD.
  *
  * @example
  * const bank: Routes = {
@@ -66,7 +66,6 @@ type FurtherRoutes = Table | number | undefined | void;
 type Entry = {
   readonly name: string;
   readonly method: string;
-  readonly path: string;
   readonly parts: string[];
   readonly route: Route;
 };
@@ -82,7 +81,7 @@ export function serviceOf(node: string, { state = {}, start, ...table }: Routes)
     const tools = keepState(process, firstState);
     return SimulatedPromise.resolve(start?.(tools)).then((further) => {
       const all = isRecord(further) ? [...entries, ...entriesOf(node, further)] : entries;
-      warnAbout(process, all);
+      warnAboutName(process, all);
       return (request: Request) => answer(process, all, request, tools);
     }) as ReturnType<Service>;
   };
@@ -95,25 +94,18 @@ function entriesOf(node: string, table: object): Entry[] {
       throw new Mistake(
         `The service "${node}" has "${name}", which is not a route. Write a method in capitals and a path without a query, such as "GET /parcels/:id". A table may also have state and start.`,
       );
+    const flaw = flawInKey(method, path);
+    if (flaw !== null) throw new Mistake(`The route "${name}" of "${node}" cannot work. ${flaw}`);
     if (typeof route !== "function")
       throw new Mistake(`The route "${name}" of "${node}" must be a function, such as () => "done".`);
-    return { name, method, path, parts: partsOf(path), route: route as Route };
+    return { name, method, parts: partsOf(path), route: route as Route };
   });
 }
 
-/** These mistakes do not end the run, because a scene may never use the route. */
-function warnAbout({ name: node, run }: Process, entries: readonly Entry[]): void {
+/** This mistake does not end the run, because clients can still reach the routes. */
+function warnAboutName({ name: node, run }: Process, entries: readonly Entry[]): void {
   if (entries.length > 0 && !isHostName(node))
     run.warn({ message: `No fetch can reach the routes of "${node}".`, hint: adviceOnName(node), key: node });
-  for (const { name, method, path } of entries) {
-    const hint = doubtAbout(method, path);
-    if (hint === null) continue;
-    run.warn({
-      message: `The route "${name}" has a pattern that tables do not understand.`,
-      hint,
-      key: name,
-    });
-  }
 }
 
 function checkState(node: string, state: unknown): void {
@@ -156,11 +148,15 @@ function answer(process: Process, entries: readonly Entry[], request: Request, t
     body: parsedBody(withoutByteOrderMark(textIn(request) ?? "")),
   };
   const { route } = entry;
+  const send = (result: unknown) => {
+    const response = responseOf(process, entry.name, behind(result));
+    return entry.method === request.method ? response : withoutBody(response);
+  };
   return SimulatedPromise.resolve()
     .then(() => route(given))
-    .then((result) => {
-      const response = responseOf(process, entry.name, behind(result));
-      return entry.method === request.method ? response : withoutBody(response);
+    .then(send, (thrown: unknown) => {
+      if (behind(thrown) instanceof Response) return send(thrown);
+      throw thrown;
     });
 }
 

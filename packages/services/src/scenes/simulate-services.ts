@@ -111,7 +111,7 @@ export function simulateServices(
   const look = { view: cardWith(view) as never, picture: { narrate: captionOf } };
   const protocol = protocolOf(
     started,
-    { ...look, startDate: "2025-01-15" },
+    { ...look, crashes: "machine", startDate: "2025-01-15" },
     {
       clients: sceneClients,
       onStart: markRepeats,

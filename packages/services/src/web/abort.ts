@@ -30,8 +30,6 @@ export class DOMException extends Error {
   }
 }
 
-export const abortError = (): DOMException => new DOMException("The operation was aborted.", "AbortError");
-
 /** The words that a reason had in the cells of earlier releases. */
 const releasedWords = new WeakMap<object, string>();
 
@@ -42,7 +40,8 @@ function reasonWith(name: string, message: string, released: string): DOMExcepti
   return reason;
 }
 
-const usualReason = () => reasonWith("AbortError", "This operation was aborted", abortError().message);
+const usualReason = () =>
+  reasonWith("AbortError", "This operation was aborted", "The operation was aborted.");
 
 const timeoutError = (ms: number) =>
   reasonWith("TimeoutError", "The operation was aborted due to timeout", `No answer came within ${ms} ms.`);

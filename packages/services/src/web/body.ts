@@ -50,7 +50,7 @@ export class Stream {
 
   cancel(): Promise<void> {
     this.#isUsed = true;
-    return SimulatedPromise.resolve();
+    return this.signal?.aborted ? SimulatedPromise.reject(this.signal.reason) : SimulatedPromise.resolve();
   }
 
   [Symbol.asyncIterator](): never {

@@ -2,7 +2,7 @@
 import type { Untyped } from "@lightcone/simulation/parts";
 import { runningIfAny, unsupported } from "../running.ts";
 import { behind } from "../stand-ins.ts";
-import { abortError, AbortSignal } from "./abort.ts";
+import { AbortSignal } from "./abort.ts";
 import { type BodyInit, bodyOf, onlyText, Stream, usedBody } from "./body.ts";
 import { fieldsIn } from "./forms.ts";
 import { Headers, isToken } from "./headers.ts";
@@ -113,8 +113,14 @@ class Message {
   #read<Value>(convert: (text: string) => Value): Promise<Value> {
     try {
       const text = this.#body === null ? "" : Stream.take(this.#body);
-      if (this.#body?.signal?.aborted) throw abortError();
-      return SimulatedPromise.resolve(convert(text));
+      const signal = this.#body?.signal;
+      signal?.throwIfAborted();
+      if (!signal || !runningIfAny()?.platform) return SimulatedPromise.resolve(convert(text));
+      // Node does not read at once, so an abort can still interrupt it.
+      return SimulatedPromise.resolve().then(() => {
+        signal.throwIfAborted();
+        return convert(text);
+      });
     } catch (error) {
       return SimulatedPromise.reject(error);
     }

@@ -14,8 +14,10 @@ export type Surroundings = {
   readonly tables?: readonly NodeId[];
   /** Fields that replace those of the first states of tables, by node. */
   readonly states?: Readonly<Record<string, object>>;
-  /** The surroundings that `testService` uses instead. */
-  readonly inTests?: Surroundings;
+  /** Whether a service is a loaded module, which is written for real servers. */
+  readonly isLoaded?: boolean;
+  /** The numbers in the code of loaded modules that may be times. */
+  readonly writtenTimesMs?: readonly number[];
 };
 
 const plain: Surroundings = Object.freeze({ crashes: "machine", epochMs: 0 });

@@ -19,6 +19,7 @@ export function httpText(message: unknown): string | null {
 /** What happens to a node at a timer that its code did not set; null for its own timers. */
 export function hiddenTimerText(name: string): string | null {
   if (readConnectionEnd(name)) return `finds its connection ${name}`;
+  if (name.startsWith("fetch")) return "gives up on a call at Node's time limit";
   return name.startsWith("store") ? "hears from its store" : null;
 }
 

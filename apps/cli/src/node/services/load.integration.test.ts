@@ -96,7 +96,7 @@ describe("a module as a service", () => {
       process.nextTick((word) => order.push(word), "tick");
       const timer = setInterval(() => { clearInterval(timer); resolve([...order, Date.now()]); }, 50).unref();
     })`);
-    expect(value).toEqual(["tick", "immediate", 50]);
+    expect(value).toEqual(["tick", "immediate", Date.UTC(2025, 0, 15, 12) + 50]);
   });
 });
 
@@ -118,7 +118,10 @@ describe("the real world is hidden", () => {
     'Function("return this")()',
     'new Function("return { fetch, Date }")()',
   ])("%s has the simulated `fetch` and clock", async (global) => {
-    expect(await valueOf(`[${global}.fetch === fetch, ${global}.Date.now()]`)).toEqual([true, 0]);
+    expect(await valueOf(`[${global}.fetch === fetch, ${global}.Date.now()]`)).toEqual([
+      true,
+      Date.UTC(2025, 0, 15, 12),
+    ]);
   });
 
   it("the other globals of Node are undefined", async () => {

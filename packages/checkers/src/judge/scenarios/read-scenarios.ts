@@ -11,6 +11,8 @@ import {
 } from "@lightcone/simulation/parts";
 import { checkSeedChoice, seedChoiceRules } from "../seed-choice.ts";
 import { checkHarsh } from "./check-harsh.ts";
+import { commonTimesMs, usualLongestStallMs } from "./code-times.ts";
+import { harshKindOfWay } from "./long-stall.ts";
 import type { FullScenario, ServiceOptions } from "./options.ts";
 
 const settingRules = {
@@ -38,7 +40,7 @@ const settingRules = {
   crashAfterMessages: "any",
   supplied: "any",
 } as const;
-const serviceRules = { ...settingRules, ...seedChoiceRules, scenarios: "object" } as const;
+const serviceRules = { ...settingRules, ...seedChoiceRules, scenarios: "object", longestStallMs: "any" } as const;
 const scenarioRules = { ...settingRules, sentence: "text", faults: "list" } as const;
 
 const harshId = "harsh-faults";
@@ -46,7 +48,8 @@ const harshId = "harsh-faults";
 /** Checks the options of `testService`, and returns its scenarios in order. The last one has the harsh faults. */
 export function readScenarios(
   options: ServiceOptions<unknown>,
-  { crashes, inTests }: Surroundings,
+  { crashes, isLoaded = false, writtenTimesMs = commonTimesMs }: Surroundings,
+  { isAsync, followsTimes }: { readonly isAsync: boolean; readonly followsTimes: boolean },
 ): FullScenario[] {
   if (!isRecord(options as unknown) || "initial" in options)
     throw new Mistake(
@@ -54,9 +57,16 @@ export function readScenarios(
     );
   checkedOptions("testService", options, serviceRules);
   checkSeedChoice(options, "testService");
-  const { scenarios = {}, seeds = 100, ...common } = options;
-  requireRanges("testService", { seeds: [seeds, whole(0)] });
-  const leastSeeds = (inTests?.crashes ?? crashes) === "both" ? 2 : 1;
+  const isTimed = isAsync && (followsTimes || isLoaded || options.longestStallMs !== undefined);
+  const { longestStallMs = isTimed && options.untilMs === undefined ? usualLongestStallMs : 0 } = options;
+  const hasStalls = longestStallMs > 0 && allowsStalls(options.harsh);
+  const { scenarios = {}, seeds = hasStalls ? 150 : 100, ...common } = options;
+  requireRanges("testService", { seeds: [seeds, whole(0)], longestStallMs: [longestStallMs, zeroOrMore] });
+  if (longestStallMs > 0 && !isAsync)
+    throw new Mistake(
+      'testService({ longestStallMs }) is only for async services. To stall a protocol with handlers, add a scenario with a fault such as pause("A", { atMs: 100, forMs: 10_000 }).',
+    );
+  const leastSeeds = crashes === "both" ? 2 : 1;
   const all = Object.entries(scenarios).map(([id, scenario]): FullScenario => {
     if (!isRecord(scenario as unknown))
       throw new Mistake(`The scenario "${id}" must be an object, such as { faults: [...] }.`);
@@ -78,13 +88,18 @@ export function readScenarios(
           ? "the service stays correct without added faults"
           : `the service stays correct under harsh ${faults}, and recovers`,
       seeds,
+      hasStalls,
     });
   if (all.length === 0)
     throw new Mistake("testService has nothing to run: give scenarios, or at least one seed.");
   all.forEach(checkScenario);
   for (const scenario of all) checkHarsh(scenario, common.targets);
-  return all.map((scenario) => ({ ...scenario, isLoaded: inTests !== undefined }));
+  return all.map((scenario) => ({ ...scenario, isLoaded, ...(isTimed && { writtenTimesMs, longestStallMs }) }));
 }
+
+/** `checkHarsh` refuses a value that is no list. */
+const allowsStalls = (harsh: FullScenario["harsh"]): boolean =>
+  !Array.isArray(harsh) || Object.values(harshKindOfWay).some((kind) => harsh.includes(kind));
 
 function checkScenario({
   specification,

@@ -8,11 +8,11 @@ import { Notes } from "./notes.tsx";
 test("a scene shows the warnings about its services", async () => {
   await library.load(["lightcone/simulation", "lightcone/services"]);
   const source = `import { simulateServices } from "lightcone/services";
-simulateServices({ shop: { "GET /files/*": () => 1 } }, { requests: [{ client: "Ann", operation: "GET /files/a" }] })`;
+simulateServices({ shop: () => () => { throw new Response(""); } }, { requests: [{ client: "Ann", operation: "GET /files/a" }] })`;
   const request = { chain: [{ id: "scene", source }], seed: 1, budget: 1_000 };
   const { data } = executeChain(request, { library, realm: globalThis }).outputs[0].shown;
   const play = withPicture(undefined, { data, origin: "cell" }, null);
   const html = renderToString(<Notes play={play} player={{ savesFaults: false }} />);
-  expect(html).toContain("has a pattern that tables do not understand");
-  expect(html).toContain("fits one whole part of a path");
+  expect(html).toContain("throws a Response for GET");
+  expect(html).toContain("Return the Response instead");
 });

@@ -1,5 +1,6 @@
 /**
- * The connections of calls, in a run whose crashes stop only processes. The machine of a dead process ends them at once.
+ * The connections of calls. The machine of a dead process ends them at once. A dead machine is silent, so only the attempt to
+ * connect to it ends, at Node's limit.
  * A node that is down has no events and so sends no messages: the caller learns of the end through a timer.
  * In the same way, a handler that watches its call learns that the caller has given up or died.
  */
@@ -11,8 +12,13 @@ import type { Entity, TimerSlot } from "../entity.ts";
 import { kinds } from "../event-queue.ts";
 import type { World } from "../world.ts";
 
-/** The names of these timers. The process was already down, died before it read the call, or died before it answered. */
-export type ConnectionEnd = "refused" | "reset" | "closed";
+/**
+ * The names of these timers. The process was already down, died before it read the call, or died before it answered; or the
+ * whole machine was down.
+ */
+export type ConnectionEnd = "refused" | "reset" | "closed" | "ignored";
+
+export const CONNECT_TIMEOUT_MS = 10_000;
 
 type Call = { readonly id: number };
 
@@ -22,6 +28,7 @@ type Connection = {
   readonly receiver: Entity;
   /** The event that made the call. */
   readonly event: number;
+  readonly openedAt: number;
   stage: "sent" | "accepted" | "answered" | "ended";
   timer: TimerSlot | null;
 };
@@ -41,6 +48,7 @@ const source = 500_000;
 
 export class Connections {
   readonly #world: World;
+  readonly #stopsProcesses: boolean;
   /** The calls whose callers still wait, by their messages. */
   readonly #open = new Map<unknown, Connection>();
   readonly #ended = new WeakSet<object>();
@@ -49,19 +57,21 @@ export class Connections {
   /** How much news has gone to callers, and to receivers. */
   readonly #counts = [0, 0];
 
-  constructor(world: World) {
+  constructor(world: World, stopsProcesses: boolean) {
     this.#world = world;
+    this.#stopsProcesses = stopsProcesses;
   }
 
   /** The running node sends this call. */
   open(call: Call, to: NodeId): void {
-    const { step, entities, places } = this.#world;
+    const { step, entities, places, now } = this.#world;
     const receiver = entities[places.get(to)!]!;
     this.#open.set(call, {
       id: call.id,
       caller: step.entity!,
       receiver,
       event: step.event,
+      openedAt: now,
       stage: "sent",
       timer: null,
     });
@@ -110,11 +120,17 @@ export class Connections {
 
   /** A message has reached a node that is down. */
   refuse(message: unknown): void {
-    if (this.#open.get(message)?.stage === "sent") this.#end(message, "refused");
+    if (this.#open.get(message)?.stage === "sent")
+      this.#end(message, this.#stopsProcesses ? "refused" : "ignored");
   }
 
   crash(entity: Entity): void {
     for (const [call, watcher] of this.#watchers) if (watcher.entity === entity) this.#unwatch(call);
+    if (this.#stopsProcesses) return this.#endAllOf(entity);
+    for (const [call, { caller }] of this.#open) if (caller === entity) this.forget(call);
+  }
+
+  #endAllOf(entity: Entity): void {
     const unread = new Set(entity.waiting.map(({ payload }) => payload));
     for (const [call, { caller, receiver, stage }] of this.#open) {
       if (caller === entity) this.abandon(call);
@@ -131,16 +147,19 @@ export class Connections {
     if (news) this.#deliver(news, connection);
   }
 
-  /** The news takes as long as a message, and does not cross a partition. */
-  #newsOf({ id, caller, receiver }: Connection, name: ConnectionEnd | "abandoned"): News | null {
+  /** The news takes as long as a message, and does not cross a partition. Only "ignored" comes from the caller's own machine. */
+  #newsOf({ id, caller, receiver, openedAt }: Connection, name: ConnectionEnd | "abandoned"): News | null {
     const { network, options, now } = this.#world;
     const direction = Number(name === "abandoned");
     const from = name === "abandoned" ? caller : receiver;
     const to = name === "abandoned" ? receiver : caller;
-    if (network.cuts.cutUntil(network.link(from.place, to.place).number, now) > 0) return null;
+    const travels = name !== "ignored";
+    if (travels && network.cuts.cutUntil(network.link(from.place, to.place).number, now) > 0) return null;
     const index = this.#counts[direction]!++;
     const delays = stream(options.seed, "connection", from.name, to.name);
-    const dueAt = network.arrival.drawn(now, delays, index);
+    const dueAt = travels
+      ? network.arrival.drawn(now, delays, index)
+      : Math.max(now, openedAt + CONNECT_TIMEOUT_MS * 1_000);
     return {
       name,
       key: `by ${from.name} (call ${id})`,

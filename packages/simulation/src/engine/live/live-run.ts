@@ -34,7 +34,7 @@ export function liveRun(): LiveRun | null {
 
 export class LiveRun {
   readonly surroundings: Surroundings;
-  /** Null if crashes stop whole machines, which are silent. */
+  /** Null in cells whose crashes stop whole machines, which are silent. */
   readonly connections: Connections | null;
   /** Whether nobody will draw this run, or look at a state before its end. */
   readonly isUnseen: boolean;
@@ -67,13 +67,16 @@ export class LiveRun {
   #hasSeenNode = false;
 
   constructor(world: World) {
-    const { crashes } = world.surroundings;
+    const { crashes, isLoaded } = world.surroundings;
     const stopsProcesses = crashes === "both" ? world.options.seed % 2 !== 0 : crashes === "process";
     this.#world = world;
     this.surroundings = world.surroundings;
     this.isUnseen = world.options.interceptor !== undefined;
     this.requests = world.options.requests ?? [];
-    this.connections = stopsProcesses ? (Object.freeze(new Connections(world)) as Connections) : null;
+    this.connections =
+      stopsProcesses || isLoaded
+        ? (Object.freeze(new Connections(world, stopsProcesses)) as Connections)
+        : null;
     for (const node of world.properties.nodes) this.#watchView(node);
     world.properties.onView = (node) => {
       this.#guard(node);
@@ -149,7 +152,7 @@ export class LiveRun {
     return world.noteLoadableDraw(world.entities[world.places.get(node)!]!);
   }
 
-  /** Notes a call that leaves no message, because its signal was already aborted. */
+  /** Notes a call that leaves no message, because its signal aborted before it could leave. */
   noteAbortedCall(to: NodeId, site: string | null): void {
     const { trace, step } = this.#world;
     trace?.abortedCalls.set(step.event, { to, site });
