@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { standardColors } from "@lightcone/mdx/load";
+import { codeBackgrounds, standardColors } from "@lightcone/mdx/load";
 import { expect, test } from "vitest";
 import { themeStyle, variableOf } from "./theme-style.ts";
 
@@ -9,6 +9,14 @@ test("the colors that a theme is checked against are those of the style sheet", 
   const names = Object.keys(light) as (keyof typeof light)[];
   expect(sheet.match(/--.*light-dark\(.*\)/g)).toEqual(
     names.map((name) => `${variableOf(name)}: light-dark(${light[name]}, ${dark[name]})`),
+  );
+});
+
+test("a marked line has a background on which the colors of code have enough contrast", () => {
+  const sheet = readFileSync(new URL("../styles/lesson.css", import.meta.url), "utf8");
+  const { light, dark } = codeBackgrounds;
+  expect(/\.lc-marked-line \{[^}]*/.exec(sheet)![0]).toContain(
+    `background: light-dark(${light[1]}, ${dark[1]})`,
   );
 });
 

@@ -1,3 +1,4 @@
+import { transformerMetaHighlight } from "@shikijs/transformers";
 import { bundleMDX } from "mdx-bundler";
 import { type LineElement, rehypePrettyCode } from "rehype-pretty-code";
 import type { Processor } from "unified";
@@ -80,6 +81,7 @@ const codeOptions = {
   keepBackground: false,
   grid: false,
   bypassInlineCode: true,
+  transformers: [transformerMetaHighlight({ className: "lc-marked-line" })],
   getHighlighter: async () => withKnownListings(await loadHighlighter()),
   // Long lines wrap, as in cells.
   onVisitLine(line: LineElement) {

@@ -21,6 +21,7 @@ export {
 export { inListOrder, type Work } from "./bibliography/bibliography.ts";
 export type { Definition } from "./references/glossary.ts";
 export { readClaims, type RecordedClaim } from "./references/recorded-claims.ts";
+export { readFenceWords } from "./text/fence-words.ts";
 export { toKebabCase } from "./syntax/names.ts";
 export { targetKey } from "./model/addresses.ts";
 export { didYouMean } from "./diagnostics/nearest.ts";

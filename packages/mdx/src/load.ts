@@ -48,10 +48,13 @@ import { readTranslations } from "./translations/read-translations.ts";
 import type { CourseReader, WholeCourse } from "./course/reader.ts";
 
 export { assetOf, type Asset } from "./files/assets.ts";
+export { exportedFiles } from "./bibliography/collection.ts";
+export { howToLoadWorks } from "./diagnostics/bibliography-advice.ts";
 export { examSeedFile, gradingSecretFolder } from "./files/publishable.ts";
 export { listPublishedModules } from "./course/published-modules.ts";
 export { loadTasks } from "./course/load-tasks.ts";
 export type { Bundle } from "./components/bundle.ts";
+export { backgrounds as codeBackgrounds } from "./theme/code-colors.ts";
 export { standardColors } from "./theme/colors.ts";
 export type { Theme, ThemeFont } from "./theme/read-theme.ts";
 export { hiddenSolutionWarnings } from "./course/hidden-solutions.ts";

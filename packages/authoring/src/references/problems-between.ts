@@ -12,6 +12,7 @@ import {
 } from "@lightcone/mdx/load";
 import type { Problem } from "../course/problem.ts";
 import { guessProblems } from "./fair-options.ts";
+import { findUnloadedBibliographies } from "./unloaded-bibliographies.ts";
 
 /** The problems that belong to no single lesson: those that a build of the site finds, and editorial rules about the whole course. */
 export async function problemsBetween(reader: CourseReader): Promise<readonly Problem[]> {
@@ -35,6 +36,7 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
     ...anchorProblems(course, texts, partial),
     ...assignmentProblems(course, [...texts, ...partial], labs, reader.nameOf("course.json")),
     ...(await settingWarnings(reader, [...texts, ...partial])),
+    ...(await findUnloadedBibliographies(reader, course, [...texts, ...partial])),
     ...labProblems(course, labs, texts, reader.nameOf("course.json")),
     ...(isComplete && course.rules?.unusedReferences
       ? uncitedWorks(course, texts, references, reader.nameOf)

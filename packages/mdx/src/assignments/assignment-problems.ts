@@ -37,6 +37,23 @@ function adviseNewName(name: string, lessons: readonly LessonIR[]): string | nul
   return null;
 }
 
+/** The hint for the name of a task that does not belong under this key of an assignment. */
+function adviseOtherTask(name: string, key: string, lessons: readonly LessonIR[]): string | null {
+  for (const { slug, questions, exercises, drills = [] } of lessons) {
+    const isNamed = ({ id }: { id: string }) => name === `${slug}/${id}`;
+    const question = questions.find(isNamed);
+    if (question)
+      return (
+        `It is a ${question.cell === null ? "quiz" : "prediction"}, and quizzes and predictions earn no points. ` +
+        "Only exercises, drills, and labs or their stages do. To grade a question, write it as a drill, and list it under `drills`."
+      );
+    if (key !== "drills" && drills.some(isNamed)) return "It is a drill, so list it under `drills`.";
+    if (key !== "exercises" && exercises.some(isNamed))
+      return "It is an exercise, so list it under `exercises`.";
+  }
+  return null;
+}
+
 /** The problems of the unknown names in assignments that probably mean this exercise. */
 export function misspellingsOf(id: string, lesson: LessonIR, course: Course, file: string): LessonProblem[] {
   return (course.assignments ?? [])
@@ -89,9 +106,11 @@ function findingsOf(
         ...finding(
           [key, name],
           `has \`${name}\`, which is not ${what}`,
-          adviseNewName(name, lessons) ?? didYouMean(name, known) + hint,
+          adviseOtherTask(name, key, lessons) ??
+            adviseNewName(name, lessons) ??
+            didYouMean(name, known) + hint,
         ),
-        meant: likelyName(name, known),
+        meant: adviseOtherTask(name, key, lessons) === null ? likelyName(name, known) : null,
       })),
   );
   const twice = Object.keys(assignment.labs)

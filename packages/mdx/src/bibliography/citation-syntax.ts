@@ -49,5 +49,10 @@ export function readIds(ids: string, isInText: boolean, at: string): Citation {
 const joined = (items: readonly Citation[]): Citation =>
   items.flatMap((each, place) => (place === 0 ? each : ["; ", ...each])).filter((part) => part !== "");
 
+/** Whether brackets were meant to cite, even if no work has their keys. `[thanks, @alice]` only mentions somebody. */
+export const isLikeCitation = (written: string): boolean =>
+  /^\[\s*(?:(?:see|also|cf\.|e\.g\.),?\s+)*-?@/i.test(written) ||
+  keysIn(written).some((id) => /\d{2}|:/.test(id));
+
 export const idsIn = (citation: Citation): string[] =>
   citation.flatMap((part) => (typeof part === "string" ? [] : part.id));

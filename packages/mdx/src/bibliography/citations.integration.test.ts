@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { compileLesson } from "../compile.ts";
 import { mentionsAsText } from "../exercises/mentions-as-text.ts";
 import { parseLesson } from "../lesson/parse-lesson.ts";
+import { textElements } from "../text/element-names.ts";
 import { textOf } from "../text/tree.ts";
 
 const works = new Map([
@@ -92,6 +93,47 @@ describe.each(["md", "mdx"])("in a .%s file", (extension) => {
     const { tree, warnings } = read(text);
     expect(textOf(tree!)).toContain("[@a");
     expect(warnings).toMatchObject([{ line: 6, message: expect.stringContaining(message) }]);
+  });
+
+  const problemsIn = (text: string, head = "", citedKeys?: string[]) => {
+    const source = { file: `lesson.${extension}`, slug: "lesson", elements: textElements, citedKeys };
+    const reading = parseLesson(`---\ntitle: T\nsummary: S\n${head}---\n\n${text}\n`, source);
+    return reading.ok ? (reading.lesson.warnings ?? []) : reading.problems;
+  };
+
+  test.each(["[@flp]", "[-@flp]", "[see @flp, p. 3]", "[as in @flp85]"])(
+    "without a bibliography, %s says how to add one",
+    (text) =>
+      expect(problemsIn(text)).toMatchObject([
+        { line: 6, severity: "warning", hint: expect.stringContaining("as bibliography.bib") },
+      ]),
+  );
+
+  test.each([
+    ["\\cite{flp}", "[@flp]"],
+    ["\\citep[p. 3]{flp, DBLP:x/y}", "[@flp; @DBLP:x/y]"],
+    ["{cite}`flp,dls`", "[@flp; @dls]"],
+    ["{cite:p}`flp`", "[@flp]"],
+    [":cite:`flp`", "[@flp]"],
+    ["{% cite flp -l 3 %}", "[@flp]"],
+  ])("%s is told to become %s", (text, brackets) => {
+    expect(problemsIn(`See ${text}.`)).toMatchObject([{ line: 6, hint: expect.stringContaining(brackets) }]);
+  });
+
+  test.each([
+    "Write to ann@example.org [or bob2024@example.org].",
+    "Ask @alice [thanks, @bob] or [@carol](https://example.org).",
+    "Type `\\cite{flp}`, `[@flp]` or ``{cite}`flp` ``.",
+    "```tex\n\\cite{flp} [@flp]\n```",
+  ])("%j is no citation, with or without a bibliography", (text) => {
+    expect(problemsIn(text)).toEqual([]);
+    expect(problemsIn(text, "", [])).toEqual([]);
+  });
+
+  test("`bibliography` in the front matter says how to load the file", () => {
+    expect(problemsIn("Text.", "bibliography: references.bib\n")).toMatchObject([
+      { line: 4, hint: expect.stringContaining("as bibliography.bib") },
+    ]);
   });
 
   test("a citation in the title of a theorem leaves its anchor", () => {

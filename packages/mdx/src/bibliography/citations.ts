@@ -1,6 +1,16 @@
 /** Gives every cited work its own `Cite` element. This runs when all anchors are known, so it changes none. */
 import { SKIP, visit } from "unist-util-visit";
-import { brackets, type Citation, idsIn, keysIn, readBrackets, readIds } from "./citation-syntax.ts";
+import {
+  brackets,
+  type Citation,
+  idsIn,
+  isLikeCitation,
+  keysIn,
+  readBrackets,
+  readIds,
+} from "./citation-syntax.ts";
+import { findForeignCitations } from "./foreign-citations.ts";
+import { howToLoadWorks } from "../diagnostics/bibliography-advice.ts";
 import { asWarning, startOf } from "../diagnostics/problem.ts";
 import type { MdxElement } from "../text/elements.ts";
 import { isSeparator } from "../text/escaped-citations.ts";
@@ -16,11 +26,17 @@ type Inline = Extract<TreeNode, { type: "mdxJsxTextElement" }>;
 export function withCitations(lesson: LessonIR, keys: readonly string[] | undefined): LessonIR {
   const { file } = lesson;
   const tree = lesson.tree!;
+  const known = keys ?? [];
   const warnings: LessonProblem[] = [];
   const verbatim = new Set<TreeNode>();
   let isChanged = false;
 
-  function fromText(node: Text, known: readonly string[], next: TreeNode | undefined): TreeNode[] {
+  function fromText(node: Text, next: TreeNode | undefined): TreeNode[] {
+    const withRole = next?.type === "inlineCode" ? `${node.value}\`${next.value}\`` : node.value;
+    for (const { index, message, hint } of findForeignCitations(withRole))
+      if (index < node.value.length)
+        warnings.push(asWarning({ file, ...startOf(sliceOf(node, index)), message, hint }));
+    if (!node.value.includes("@")) return [];
     const pieces: TreeNode[] = [];
     let end = 0;
     for (const { 0: written, index } of node.value.matchAll(brackets)) {
@@ -31,12 +47,8 @@ export function withCitations(lesson: LessonIR, keys: readonly string[] | undefi
       if (unknown === undefined) {
         pieces.push(sliceOf(node, end, index), elementOf(citation, place));
         end = index + written.length;
-      } else
-        warn(
-          place,
-          `the course's bibliography has no usable work \`${unknown}\``,
-          "Correct the key or its entry",
-        );
+      } else if (isLikeCitation(written) || idsIn(citation).some((id) => known.includes(id)))
+        warnOfUnknown(place, unknown);
     }
     const rest = sliceOf(node, end);
     // Formatting ends a text node, and with it the part of the brackets that we can see.
@@ -44,6 +56,11 @@ export function withCitations(lesson: LessonIR, keys: readonly string[] | undefi
     if (cut !== undefined && !isSeparator(next))
       warn(rest, `the citation of \`${cut}\` is not plain text`, "Remove its formatting");
     return end === 0 ? [] : [...pieces, rest];
+  }
+  function warnOfUnknown(node: TreeNode, id: string): void {
+    if (keys)
+      warn(node, `the course's bibliography has no usable work \`${id}\``, "Correct the key or its entry");
+    else warn(node, `the course has no bibliography with the work \`${id}\``, howToLoadWorks);
   }
   function warn(node: TreeNode, reason: string, remedy: string): void {
     const message = `${reason}, so these brackets stay text`;
@@ -55,13 +72,9 @@ export function withCitations(lesson: LessonIR, keys: readonly string[] | undefi
     if (parent === undefined || place === undefined) return;
     let pieces: TreeNode[] = [];
     if (isVerbatim(node) || verbatim.has(parent)) verbatim.add(node);
-    if ("attributes" in node && node.name === "Cite") pieces = fromElement(node, keys ?? []);
-    else if (keys && node.type === "text" && node.value.includes("@") && !verbatim.has(node))
-      pieces = fromText(
-        { ...node, position: node.position ?? parent.position },
-        keys,
-        parent.children[place + 1],
-      );
+    if ("attributes" in node && node.name === "Cite") pieces = fromElement(node, known);
+    else if (node.type === "text" && !verbatim.has(node))
+      pieces = fromText({ ...node, position: node.position ?? parent.position }, parent.children[place + 1]);
     if (pieces.length === 0) return;
     isChanged = true;
     (parent.children as TreeNode[]).splice(place, 1, ...pieces);

@@ -9,6 +9,7 @@ import {
   type ErrorCode,
   type Node,
 } from "yaml";
+import { howToLoadWorks } from "./bibliography-advice.ts";
 import * as z from "zod";
 import type { LessonProblem, Position } from "../model/ir.ts";
 import { misspelled, suggest } from "./nearest.ts";
@@ -127,7 +128,7 @@ function describe(
     return issue.keys.map((key) => ({
       path: [...issue.path, key],
       message: `unknown key \`${nameOf([...issue.path, key])}\``,
-      hint: suggest(key, known),
+      hint: key === "bibliography" ? `${howToLoadWorks}, and remove this key.` : suggest(key, known),
       isUnknown: true,
     }));
   }

@@ -3,6 +3,7 @@ import { decoded } from "../text/addresses.ts";
 import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
 import { formulaProblems } from "../text/formulas.ts";
 import type { LessonProblem, Notation } from "../model/ir.ts";
+import { plainListingWarnings } from "../text/listings.ts";
 import { markdownProblems } from "../text/markdown-problems.ts";
 import { markDisplayed } from "../text/notation.ts";
 import { markerOf } from "../text/theorems.ts";
@@ -25,9 +26,15 @@ export function asideWarnings(text: string, file: string): LessonProblem[] {
   const warnings: LessonProblem[] = [];
   let linesBefore = 0;
   for (const piece of pieces) {
-    if (piece.includes("\\("))
-      for (const warning of mixedParenthesesWarnings(markdown.parse(piece), file))
-        warnings.push({ ...warning, line: warning.line + linesBefore });
+    // Parsing is slow, and few texts have such parentheses, or a fence with more than a language.
+    if (/\\\(|(?:```|~~~) *\w*[^\w\s`~]|(?:```|~~~) *\w+ +\S/.test(piece)) {
+      const tree = markdown.parse(piece);
+      const found = [
+        ...mixedParenthesesWarnings(tree, file),
+        ...plainListingWarnings(tree, file, "the text of a hint, an explanation or a lab"),
+      ];
+      warnings.push(...found.map((warning) => ({ ...warning, line: warning.line + linesBefore })));
+    }
     linesBefore += piece.split("\n").length - 1;
   }
   return warnings;

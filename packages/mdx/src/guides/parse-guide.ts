@@ -7,7 +7,7 @@ import { type LessonReading, type LessonSource, readParsedLesson } from "../less
 import { textOf } from "../text/tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { type CanImport, markExamples } from "./example-cells.ts";
-import { filesOfPreviews, framePreviews, insertPreviews } from "./previews.ts";
+import { filesOfPreviews, framePreviews, insertPreviews, isPreview } from "./previews.ts";
 
 export function parseGuide(written: string, source: LessonSource, canImport: CanImport): LessonReading {
   const { file } = source;
@@ -23,6 +23,8 @@ export function parseGuide(written: string, source: LessonSource, canImport: Can
   const problems = insertPreviews(tree, text, file);
   if (problems.length > 0) return { ok: false, problems };
 
+  const previews = tree.children.filter(isPreview);
+  removeGuideWords(tree);
   const frontMatter = { title, summary: "", objectives: [], needs: [], formerAnchors: {} };
   const reading = readParsedLesson(
     { text, rest: text, body: text, fences, tree, frontMatter, problems: [], problem: null },
@@ -34,10 +36,17 @@ export function parseGuide(written: string, source: LessonSource, canImport: Can
     return refused(file, "a preview has components or computed values", "Remove `preview` from its fence.");
   if (lesson.cells.some(({ recordsChoices }) => recordsChoices))
     return refused(file, "a preview has a cell with `record=choices`", "Remove that option.");
-  framePreviews(tree);
+  framePreviews(tree, previews);
   const summary = plain(tree.children.find(({ type }) => type === "paragraph"));
   const warnings = [...inHtml, ...(lesson.warnings ?? [])];
   return { ok: true, lesson: { ...lesson, summary, warnings, isGuide: true } };
+}
+
+/** Only the fences of guides have these words, so a lesson would warn about them. */
+function removeGuideWords(tree: Tree): void {
+  visit(tree, "code", (node) => {
+    node.meta &&= node.meta.replace(/^(?:preview|continued)\b/, "");
+  });
 }
 
 const plain = (node: TreeNode | undefined) => (node ? textOf(node).replace(/\s+/g, " ") : "");

@@ -10,7 +10,7 @@ import type { Code, Tree, TreeNode } from "../model/tree.ts";
 type Preview = Code & { readonly lang: "mdx" };
 type Flow = Extract<TreeNode, { type: "mdxJsxFlowElement" }>;
 
-const isPreview = (node: TreeNode): node is Preview =>
+export const isPreview = (node: TreeNode): node is Preview =>
   node.type === "code" && node.lang === "mdx" && /^preview\b/.test(node.meta ?? "");
 
 /** Puts the content of each preview after its listing. The new nodes have their true positions in the guide. */
@@ -37,8 +37,8 @@ export function insertPreviews(tree: Tree, text: string, file: string): LessonPr
 }
 
 /** Wraps the content of each preview in one element. This comes last, because a lesson has its elements at the top level. */
-export function framePreviews(tree: Tree): void {
-  for (const listing of tree.children.filter(isPreview)) {
+export function framePreviews(tree: Tree, listings: readonly Preview[]): void {
+  for (const listing of listings) {
     const start = tree.children.indexOf(listing) + 1;
     const next = tree.children.findIndex((node) => startOf(node).line > listing.position!.end.line);
     const children = tree.children.slice(start, next < 0 ? undefined : next) as Flow["children"];

@@ -1,6 +1,7 @@
-/** The front matter of a note is read leniently. This file finds our keys whose values were dropped. */
+/** The front matter of a note is read leniently. This file finds the keys whose values were dropped although they matter. */
 import type { readNoteHead } from "../markdown/note-head.ts";
 import type { LessonProblem } from "../model/ir.ts";
+import { howToLoadWorks } from "../diagnostics/bibliography-advice.ts";
 import { noEffectWarning } from "../diagnostics/no-effect.ts";
 
 export function findNoteHeadProblems(
@@ -15,7 +16,7 @@ export function findNoteHeadProblems(
     { key: "formerAnchors", isRead: Object.keys(head.formerAnchors).length > 0, example: "{ old: new }" },
   ];
   const lines = text.split("\n", head.rest.search(/[^\n]|$/));
-  return rules.flatMap(({ key, isRead, example }) => {
+  const inValues = rules.flatMap(({ key, isRead, example }) => {
     const index = lines.findIndex((line) => line.startsWith(`${key}:`));
     if (
       isRead ||
@@ -44,6 +45,21 @@ export function findNoteHeadProblems(
       hint: `Write it like \`${key}: ${example}\`, and put each text of the front matter that contains a colon in quotes.`,
     });
   });
+  return [...inValues, ...findBibliographyKey(lines, file)];
+}
+
+/** The key is harmless if it names only the file that the course loads anyway. */
+function findBibliographyKey(lines: readonly string[], file: string): LessonProblem[] {
+  const index = lines.findIndex((line) => /^bibliography\s*[:=]/.test(line));
+  if (index < 0 || /^\w+\W+bibliography\.(?:bib|csl\.json)\W*$/.test(lines[index]!)) return [];
+  return [
+    noEffectWarning(file, {
+      at: { line: index + 1, column: 1 },
+      setting: "bibliography",
+      reason: "all lessons share the bibliography of the course",
+      hint: `${howToLoadWorks}, and remove this key.`,
+    }),
+  ];
 }
 
 /** A value that asks for nothing, or a key with nothing below it. */

@@ -19,6 +19,7 @@ import { readInputs } from "../text/inputs.ts";
 import type { LessonIR, LessonProblem } from "../model/ir.ts";
 import { withLabels } from "../text/lesson-labels.ts";
 import { readLinks } from "../text/links.ts";
+import { readListings } from "../text/listings.ts";
 import { removeInnerComments } from "../markdown/inner-comments.ts";
 import { sizeProblem } from "../markdown/limits.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
@@ -40,6 +41,7 @@ import { anchorsOf } from "../model/successors.ts";
 import { isOpenTag } from "../text/syntax-problem.ts";
 import { parseTree } from "../text/tree.ts";
 import { withCitations } from "../bibliography/citations.ts";
+import { explainForeignCitations } from "../bibliography/foreign-citations.ts";
 import { barsHint, tableBarWarnings } from "../text/table-bars.ts";
 import { damagesComponents, findLostNames, withoutLostUses, withSlips } from "../recovery/causes.ts";
 import { recover } from "../recovery/recover.ts";
@@ -64,7 +66,7 @@ export type LessonSource = {
   readonly files?: ExerciseFiles;
   /** The Markdown and MDX files that the lesson imports. */
   readonly sharedParts?: SharedParts;
-  /** The ids that the text may cite as `[@id]`, or that contain a comma. Without the list, all brackets are text. */
+  /** The ids that the text may cite as `[@id]`, or that contain a comma. Without the list, the course has no bibliography. */
   readonly citedKeys?: readonly string[] | undefined;
   /** The elements that the page has, such as `Cite`. Other elements are problems; null allows all. */
   readonly elements?: readonly string[] | null;
@@ -101,7 +103,9 @@ function readText(text: string, source: LessonSource, known: readonly LessonProb
   const reading = /\.(?:md|markdown)$/i.test(source.file)
     ? parseMarkdown(text, source)
     : parseMdx(text, source);
-  const problems = reading.ok ? known : [...reading.problems, ...known];
+  const problems = reading.ok
+    ? known
+    : [...explainForeignCitations(reading.problems, text, source.file), ...known];
   const read = reading.ok ? reading.lesson : reading.partial;
   if (read === undefined) return refuse(problems);
   const lesson = finished(read, source);
@@ -213,6 +217,7 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
   const inText = prepareFile(tree, { text: rest, file, elements, isNotebook });
   const shared = insertSharedParts(tree, rest, source);
   const written = readHeadings(tree);
+  const inListings = readListings(tree, { file, unnamed: null, known: [...inFences, ...shared.problems] });
   const { notation, problems: inNotation } = readNotation(tree, file, source.translation);
   const asked = readExercises(tree, rest, { file, cells, files, shufflesOptions, notation, hasAllCells });
   const { repairs, problems: inRepairs } = readRepairs({ file, cells, files, notation, mayBeCell });
@@ -246,6 +251,7 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
       ({ line }) => !errors.some((one) => one.line === line && one.hint === barsHint),
     ),
     ...mixedParenthesesWarnings(tree, file),
+    ...inListings,
     ...warningsInFiles(files, file),
   ];
   const lesson: LessonIR = {

@@ -7,8 +7,9 @@ import type { LessonReading, LessonSource } from "./parse-lesson.ts";
 import { inFileOrder, isError, type Warn } from "../diagnostics/problem.ts";
 import { proseNumbers } from "../text/prose-numbers.ts";
 import { readingMinutes } from "../text/reading-time.ts";
-import { nameLanguages, showAlerts, showEmoji } from "../markdown/github-marks.ts";
+import { showAlerts, showEmoji } from "../markdown/github-marks.ts";
 import { notationField, prepareFormulas, type Formula } from "../text/notation.ts";
+import { readListings } from "../text/listings.ts";
 import { readTheorems } from "../text/theorems.ts";
 import { findNoteHeadProblems } from "./note-settings.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
@@ -54,7 +55,7 @@ function readNote(text: string, { file, slug, translation }: LessonSource): Less
   const { title, ...outline } = readOutline(tree, head.title, prepared.macros);
   const theorems = readTheorems(tree, ownAnchors(tree), warn, translation);
   showAlerts(tree, translation);
-  nameLanguages(tree, "text");
+  problems.push(...readListings(tree, { file, unnamed: "text", known: problems }));
   const addresses = readAddresses(tree, file);
   const lesson: LessonIR = {
     slug,

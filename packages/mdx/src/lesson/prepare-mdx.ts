@@ -2,7 +2,7 @@
 import type { Translation } from "@lightcone/base";
 import { pageProblems } from "./page-problems.ts";
 import { startOf } from "../diagnostics/problem.ts";
-import { keepEscapedMarkers, nameLanguages, showAlerts, showEmoji } from "../markdown/github-marks.ts";
+import { keepEscapedMarkers, showAlerts, showEmoji } from "../markdown/github-marks.ts";
 import { readMediaTags } from "../markdown/media-tags.ts";
 import { ownAnchors } from "../text/addresses.ts";
 import { readFormulas } from "../text/formulas.ts";
@@ -34,7 +34,6 @@ export function readNotation(
   file: string,
   translation?: Translation,
 ): { notation: Notation; problems: LessonProblem[] } {
-  nameLanguages(tree, null);
   const { notation, problems } = readFormulas(tree, file);
   const theorems = readTheorems(
     tree,

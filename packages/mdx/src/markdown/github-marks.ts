@@ -1,9 +1,9 @@
-/** GitHub's alerts, emoji and names of languages, for notes and MDX alike. */
+/** GitHub's alerts and emoji, for notes and MDX alike. */
 import type { Translation } from "@lightcone/base";
 import remarkGemoji from "remark-gemoji";
 import { remarkAlert } from "remark-github-blockquote-alert";
 import { SKIP, visit } from "unist-util-visit";
-import { idOf, textOf } from "../text/tree.ts";
+import { textOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";
 import { boxName } from "../text/own-words.ts";
 
@@ -45,12 +45,5 @@ export function showAlerts(tree: Tree, translation?: Translation): void {
   visit(tree, "paragraph", ({ data, children }) => {
     if (String(data?.hProperties?.["className"]) === "markdown-alert-title")
       children.push(boxName(textOf(children.pop()!), translation));
-  });
-}
-
-/** Reduces `C++` and `js{1,3}` to the names that the highlighter knows. `unnamed` is the language of blocks that have none. */
-export function nameLanguages(tree: Tree, unnamed: string | null): void {
-  visit(tree, "code", (node) => {
-    if (idOf(node) === undefined) node.lang = /[\w+#-]+/.exec(node.lang ?? "")?.[0].toLowerCase() ?? unnamed;
   });
 }

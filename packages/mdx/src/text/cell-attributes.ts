@@ -83,6 +83,12 @@ export function readCellAttributes(line: string, from: number): CellReading {
           `there is no \`=\` in \`${name}\``,
           `Write \`${joined}=${name.slice(joined.length)}\`.`,
         );
+      else if (/^\{\d/.test(name))
+        flaw(
+          nameColumn,
+          "a cell cannot mark lines, because readers edit its code",
+          "Remove the braces with their numbers, and point to the lines with comments.",
+        );
       else if (/^[{[(]/.test(name))
         flaw(nameColumn, "the attributes of a fence have no brackets around them", pairs);
       else flaw(nameColumn, message, isBareWord ? pairs : suggest(name, cellAttributeNames));

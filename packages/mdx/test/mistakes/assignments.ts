@@ -14,6 +14,7 @@ const inWeek = (lesson: string, assignment: string) =>
   });
 const fixed = changed({});
 const renamed = exercise({}, task.replace(" title", ' formerIds={["ballot"]} title'));
+const withQuiz = exercise({}, `${task}\n<Quiz id="votes">\n\nHow many?\n\n- [x] One\n- [ ] Two\n\n</Quiz>\n`);
 const finalTest = { "final-test.ts": "judge({});\n" };
 
 export const assignments: readonly Mistake[] = [
@@ -23,6 +24,20 @@ export const assignments: readonly Mistake[] = [
     fixed,
     message:
       "course.json:6:57 the assignment `one` has `clocks/vot`, which is not an exercise of the course — Did you mean `clocks/vote`? Write the slug of a lesson, a slash, and the `id` of its exercise.",
+  },
+  {
+    name: "a quiz among the exercises",
+    broken: { ...changed({ exercises: { "clocks/votes": 1 } }), ...withQuiz },
+    fixed: { ...fixed, ...withQuiz },
+    message:
+      "course.json:6:57 the assignment `one` has `clocks/votes`, which is not an exercise of the course — It is a quiz, and quizzes and predictions earn no points. Only exercises, drills, and labs or their stages do. To grade a question, write it as a drill, and list it under `drills`.",
+  },
+  {
+    name: "an exercise among the drills",
+    broken: changed({ drills: { "clocks/vote": { points: 1, variants: 1 } } }),
+    fixed,
+    message:
+      "course.json:6:86 the assignment `one` has `clocks/vote`, which is not a drill of the course — It is an exercise, so list it under `exercises`.",
   },
   {
     name: "the former id of an exercise",

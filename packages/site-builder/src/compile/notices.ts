@@ -27,6 +27,7 @@ export type Manifest = {
 const onlyBuild = [
   "@lightcone/site-builder",
   "@retorquere/bibtex-parser",
+  "@shikijs/transformers",
   "esbuild",
   "mdx-bundler",
   "rehype-pretty-code",

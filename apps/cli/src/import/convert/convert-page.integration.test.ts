@@ -47,7 +47,9 @@ const forms: Record<string, [string, string][]> = {
       tabs,
     ],
     ["import Part from './_part.md';\n\n<Part />{/* exam */}", "![Ring](img/ring.png)"],
-    ['```go title="a.go" {1}\n\tx\n```', "**a.go**\n\n```go\n\tx\n```"],
+    ['```go title="a.go" {1}\n\tx\n```', "**a.go**\n\n```go {1}\n\tx\n```"],
+    ['```go linenums="1" hl_lines="1 2-3"\nx\ny\n```', "```go {1,2}\nx\ny\n```"],
+    ["```go copy /x/\nx\n```", "```go\nx\n```"],
   ],
   ".obsidian/app.json": [
     ["> [!faq]- Why?\nBecause.", answer],
@@ -171,6 +173,7 @@ test("leaves indented code as it is", async () => {
 test.each([
   ["_toc.yml", "```{glue} a\n```", "the directive {glue} is unknown"],
   ["_quarto.yml", "See [@flp].", "this citation needs a bibliography"],
+  ["_toc.yml", "```go file=./server.go\n```", "a plugin loaded a file"],
   ["_toc.yml", "See {cite}`flp`.", "this citation needs a bibliography"],
   ["_quarto.yml", "{{< include page.md >}}", '"page.md" includes itself'],
   ["_quarto.yml", "::: notes", "this hidden part never ends"],

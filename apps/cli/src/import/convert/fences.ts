@@ -1,4 +1,5 @@
 /** Converts the first line of a fence, and the cells of Quarto. The code itself stays as it is. */
+import { readFenceWords } from "@lightcone/mdx";
 import { isOn, namesSolution } from "../privacy/words.ts";
 import type { Context } from "./context.ts";
 import { cellsDoNotRun, convertDirective } from "./directives.ts";
@@ -36,11 +37,20 @@ function fenceLines({ marker, info, body }: Fence, context: Context): string[] {
 
   const code =
     context.page.tool === "mkdocs" && !/^(?:md|markdown)\b/.test(info) ? withSnippets(body, context) : null;
-  const hasOptions =
-    /[{}]|\b(?:title|linenums|hl_lines)=|showLineNumbers/.test(info) && !/^\w+\s+cell\b/.test(info);
+  const hasOptions = !/^[\w+#-]*\s*$/.test(info) && !/^\w+\s+cell\b/.test(info);
   if (marker !== "" && !hasOptions && !code) return [marker + info, ...body, marker];
   const [, language = ""] = /^(?:\{ *\.)?([\w+#-]+)(?![\w=])/.exec(info) ?? [];
-  return codeBlock(language, code ?? body, attribute(info, "(?:title|filename)"));
+  const lines = code ?? body;
+  if (attribute(info, "(?:file|src|include)") && lines.join("").trim() === "")
+    context.report(marker + info, "a plugin loaded a file into this block. Paste its code.");
+  return codeBlock(withMarks(language, info, lines), lines, attribute(info, "(?:title|filename)"));
+}
+
+/** The language, followed by the lines that the fence marks, also with the `hl_lines` of MkDocs. */
+function withMarks(language: string, info: string, lines: readonly string[]): string {
+  const { marks } = readFenceWords(`${info} {${attribute(info, "hl_lines") ?? ""}}`, lines.join("\n"));
+  const isDrawn = language === "mermaid" || language === "math";
+  return marks.length === 0 || isDrawn ? language : `${language || "text"} {${marks.join(",")}}`;
 }
 
 /** Replaces the lines `--8<-- "file"`. Null if the code has none. */
