@@ -6,6 +6,7 @@ export { escapeHtml } from "./escape-html.ts";
 export { escapeId } from "./escape-id.ts";
 export { fixedShuffle } from "./fixed-shuffle.ts";
 export { groupDigits } from "./group-digits.ts";
+export { roundWait } from "./round-wait.ts";
 export {
   isBalanced,
   isolated,

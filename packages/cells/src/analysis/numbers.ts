@@ -1,4 +1,4 @@
-/** Finds the numbers in code, at which the opponent aims its sizes and times. */
+/** Finds the numbers in code, at which the opponent and `testService` aim their sizes and times. */
 import { maskCommentsAndLiterals } from "./mask.ts";
 
 const NUMBER = String.raw`\d[\d_]*(?:\.\d+)?(?:e\d+)?`;

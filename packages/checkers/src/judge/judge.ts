@@ -165,7 +165,11 @@ const functionsFor = (verbs: Host) => ({
     protocol: Protocol<State, Message, Timer>,
     options: ServiceOptions<NoInfer<State>>,
   ): Judgment =>
-    runTest(checksOfService(protocol as never, options as never, verbs, { followsTimes: true }), { stopAtFailure: true }, verbs),
+    runTest(
+      checksOfService(protocol as never, options as never, verbs, { followsTimes: true }),
+      { stopAtFailure: true },
+      verbs,
+    ),
 
   /**
    * The checks of `testService`, one for each scenario, so that a test can put other checks beside them.
@@ -179,7 +183,8 @@ const functionsFor = (verbs: Host) => ({
   serviceChecks: <State, Message extends Tagged, Timer extends string>(
     protocol: Protocol<State, Message, Timer>,
     options: ServiceOptions<NoInfer<State>>,
-  ): Readonly<Record<string, Check>> => checksOfService(protocol as never, options as never, verbs, { followsTimes: false }),
+  ): Readonly<Record<string, Check>> =>
+    checksOfService(protocol as never, options as never, verbs, { followsTimes: false }),
 });
 
 /**
@@ -236,7 +241,10 @@ function checksOfService(
   { followsTimes }: { readonly followsTimes: boolean },
 ): Record<string, Check> {
   checkProtocol(protocol);
-  const scenarios = readScenarios(options, surroundingsOf(protocol), { isAsync: isLive(protocol), followsTimes });
+  const scenarios = readScenarios(options, surroundingsOf(protocol), {
+    isAsync: isLive(protocol),
+    followsTimes,
+  });
   const checks = scenarios.map((scenario) => {
     const withSeeds = (choice: SeedChoice, id: string) => {
       const chosen = Object.fromEntries(Object.entries(choice).filter(([, value]) => value !== undefined));

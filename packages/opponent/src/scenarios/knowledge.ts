@@ -1,4 +1,5 @@
 /** What the generators know about the answer: the numbers in its code, and the timers and the links of its runs so far. */
+import { roundWait } from "@lightcone/base";
 import type { Dice } from "./dice.ts";
 import type { Played } from "./play.ts";
 import { type Link, mayStrike } from "./saboteur.ts";
@@ -28,9 +29,7 @@ export class Knowledge {
 
   learn({ saboteur }: Played): void {
     for (const ms of saboteur.timers) {
-      // Random waits differ each time, so only two digits count.
-      const step = Number(`1${"0".repeat(Math.max(0, String(Math.ceil(ms)).length - 2))}`);
-      const rounded = Math.ceil(Math.floor(ms) / step) * step;
+      const rounded = roundWait(ms);
       if (!this.timers.includes(rounded)) this.timers.push(rounded);
     }
     for (const [name, link] of saboteur.links) if (!this.links.has(name)) this.addLink(name, link);

@@ -1,4 +1,4 @@
-import { checkDelay, type Delay, delayRules } from "../protocol/delay.ts";
+import { checkDelay, type Delay, delayRules, microseconds } from "../protocol/delay.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions, eachItem } from "../values/options.ts";
@@ -44,7 +44,17 @@ export type Workload = {
    * The times of the lines count from the start of each client.
    */
   readonly guests?: (lines: readonly ScriptLine[]) => unknown;
+  /** Periods in which the clients begin and repeat nothing, in order. Their timers fire at the end of such a period. @internal */
+  readonly rests?: readonly Rest[];
 };
+
+export type Rest = { readonly fromMs: number; readonly toMs: number };
+
+/** The time at which a client's timer fires, in microseconds. */
+export function deferPastRests(dueAt: number, workload: Workload | null): number {
+  const rest = workload?.rests?.find(({ toMs }) => dueAt < microseconds(toMs));
+  return rest && dueAt >= microseconds(rest.fromMs) ? microseconds(rest.toMs) : dueAt;
+}
 
 type Needed = Pick<Workload, "clients" | "operations" | "mix">;
 
@@ -142,6 +152,7 @@ export function checkWorkload(workload: Workload, nodes: readonly NodeId[]): voi
     "at",
     "client",
     "guests",
+    "rests",
   ]);
   const { clients, operations, mix, loop, timeoutMs, retries, at, client } = workload;
   if (!Array.isArray(clients)) requireNumber(clients, "The workload's clients", 1);

@@ -1,4 +1,5 @@
 import { draw, stream } from "../chance/random.ts";
+import { deferPastRests } from "../clients/workload.ts";
 import { sampleDelay } from "../protocol/delay.ts";
 import type { Effect, Outcome } from "../protocol/effects.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -103,7 +104,8 @@ function setTimer(
   if (!("afterMs" in delay)) world.noteDraw(entity);
   const onNodeClock = sampleDelay(delay, draw(timer.delays, timer.inForce));
   if (!entity.isClient) world.options.interceptor?.onTimer(onNodeClock / 1_000);
-  const dueAt = at + entity.clock.trueDuration(onNodeClock);
+  const wantedAt = at + entity.clock.trueDuration(onNodeClock);
+  const dueAt = entity.isClient ? deferPastRests(wantedAt, world.options.workload) : wantedAt;
   timer.record =
     world.trace?.timers.add(key === "" ? name : `${name} ${key}`, timer.inForce, event, dueAt) ?? none;
   world.queue.push(dueAt, entity.place, timer.source, timer.inForce, kinds.timer, timer.record, timer);

@@ -3,11 +3,13 @@ import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Service, ServiceContext } from "@lightcone/services";
 import { placeInStack } from "@lightcone/services/compile";
+import { writtenTimes } from "@lightcone/services/loader";
 import { Mistake } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { bundleService } from "./bundle.ts";
 import { evaluatorOf, serviceGlobals } from "./globals.ts";
 import { placesIn } from "./places.ts";
+import { listWrittenTimes } from "./written-times.ts";
 import { watchVariables } from "./variables.ts";
 
 export type LoadServiceOptions = {
@@ -40,7 +42,7 @@ export async function loadService(
   const env = { NODE_ENV: "test", ...options.env };
   const path = pathOf(file);
   const bundle = await bundleService(path, env.NODE_ENV);
-  const { addPlace, ...places } = placesIn(bundle);
+  const { addPlace, listOwnLines, ...places } = placesIn(bundle);
   const evaluate = evaluatorOf(bundle.code, places);
   const { defineEnv, addAdvice } = watchVariables(env, places);
 
@@ -59,7 +61,8 @@ export async function loadService(
     addPlace(error);
     addAdvice(error);
   }
-  return Object.assign(service, { [placeInStack]: explain });
+  const timesMs = listWrittenTimes(listOwnLines().join("\n"), env);
+  return Object.assign(service, { [placeInStack]: explain, [writtenTimes]: timesMs });
 }
 
 function pathOf(file: unknown): string {

@@ -20,7 +20,7 @@ export function asWritten(message: string): string {
     .replace(/\bimport_\w+\.(?:default\.)?/g, "");
 }
 
-export type Places = Omit<ReturnType<typeof placesIn>, "addPlace">;
+export type Places = Omit<ReturnType<typeof placesIn>, "addPlace" | "listOwnLines">;
 
 /** The bundle must run under `filename`, so that stacks show its lines. */
 export function placesIn(bundle: Bundle) {
@@ -57,5 +57,8 @@ export function placesIn(bundle: Bundle) {
     Reflect.set(error, "message", `${asWritten(String(error.message))} (${site})`);
   }
 
-  return { filename, placeOf, siteOf, placesInStack, addPlace };
+  /** The bundle without the lines of packages and of the bundler. */
+  const listOwnLines = () => lines.filter((line, place) => siteOf(place + 1, line.search(/\S/)) !== null);
+
+  return { filename, placeOf, siteOf, placesInStack, addPlace, listOwnLines };
 }

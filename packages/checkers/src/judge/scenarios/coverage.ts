@@ -14,9 +14,10 @@ import {
 import type { Tested } from "../judgment.ts";
 import { isObservation } from "../observations.ts";
 import { testedBy } from "../tested.ts";
+import type { Attempt } from "./attempt.ts";
+import { findLongestFault, type LongFault } from "./longest-fault.ts";
 import type { FullScenario } from "./options.ts";
 import { onlyRefusedSince, withoutExcusedOperations } from "./refusals.ts";
-import type { Trial } from "./trial.ts";
 
 /** The kind of fault by which each harsh fault shows in a run. */
 const signOf: Readonly<Record<HarshKind, FaultKind>> = {
@@ -50,6 +51,8 @@ export class ScenarioCoverage {
   private readonly succeededLate = new Set<string>();
   /** By kind of operation: the number of runs in which only `mayRefuse` excused it after the faults. */
   private readonly onlyRefused = new Map<string, number>();
+  private longestFault: LongFault | null = null;
+  private cutRuns = 0;
 
   constructor(protocol: AnyProtocol, scenario: FullScenario) {
     this.protocol = protocol;
@@ -63,7 +66,9 @@ export class ScenarioCoverage {
   }
 
   /** Adds a run in which nothing went wrong. */
-  add(run: Run, { scripted, calmAtMs }: Trial): void {
+  add({ run, trial: { scripted, calmAtMs }, isCut }: Attempt): void {
+    if (isCut) this.cutRuns++;
+    if (this.scenario.writtenTimesMs) this.longestFault = findLongestFault(run, this.longestFault);
     const { faults: common = [], harsh, progress } = this.scenario;
     const history = withoutExcusedOperations(run.history, this.scenario);
     const plan = { common, varying: scripted.slice(common.length), mayNotRecover: progress === false };
@@ -104,6 +109,11 @@ export class ScenarioCoverage {
         `In ${plainCount(runs, "run")}, no ${kind} succeeded after the faults: mayRefuse allows that, even if the service is stuck.`,
     );
     const limits = this.testsOnlyProgress ? ["Only progress was tested: no answer was checked."] : [];
+    if (this.longestFault) limits.push(this.longestFault.says);
+    if (this.cutRuns > 0)
+      limits.push(
+        `Recovery was not judged in ${plainCount(this.cutRuns, "run")}, because waiting took too many events. Look for code that polls.`,
+      );
     if (this.scenario.isLoaded && !this.scenario.harsh && !this.coverage.faults["duplicate"])
       limits.push(
         'No call was duplicated. If a proxy may repeat calls, add a scenario with harsh: ["duplicates"].',

@@ -38,7 +38,7 @@ export function playTrial(
   if (untilMs !== undefined || violations.length > 0 || endedBy !== "time") return first;
   const ends = goals
     .flatMap(([name, { afterMs, withinMs }]) => (undecided.includes(name) ? [afterMs + withinMs] : []))
-    .filter((endMs) => endMs <= latestEndMs);
+    .filter((endMs) => endMs <= latestEndMs + (planned.stallMs === undefined ? 0 : planned.calmAtMs));
   return ends.length === 0 ? first : play(judged, lastingUntil(planned, Math.max(...ends)));
 }
 

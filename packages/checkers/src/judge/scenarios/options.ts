@@ -44,7 +44,7 @@ export type ServiceSetting<State> = {
   readonly calmAtMs?: number;
   /**
    * After the faults, no client may wait this long for a success of any kind of operation that it invokes. Default
-   * 2,000. If the default delays of `asynchronous()` may be the cause, the run is repeated with the same events up to
+   * 2,000; async services also get three times their longest timeout or lifetime, and twice a stall. If the default delays of `asynchronous()` may be the cause, the run is repeated with the same events up to
    * the end of the faults, and with later delays of at most a twentieth of this time.
    */
   readonly recoverMs?: number;
@@ -109,8 +109,13 @@ export type ServiceOptions<State> = ServiceSetting<State> &
   SeedChoice & {
     /** They run first, in order. */
     readonly scenarios?: Readonly<Record<string, Scenario<State>>>;
-    /** The number of seeds with harsh faults. Default 100. */
+    /** The number of seeds with harsh faults. Default 100, or 150 if some of them have stalls. */
     readonly seeds?: number;
+    /**
+     * For async services, two of five seeds stall a node or a message beyond the timeouts and lifetimes of the code, for at
+     * most this long. Default 330,000, but 0 with `untilMs`, and in `serviceChecks` unless the modules are loaded.
+     */
+    readonly longestStallMs?: number;
     /** The kinds of faults for these seeds. Default: all that the model allows, but no "duplicates" for loaded modules. */
     readonly harsh?: readonly HarshKind[];
   };
@@ -122,4 +127,10 @@ export type FullScenario = Scenario<unknown> & {
   readonly seeds: number;
   /** Whether the services come from `loadService`. */
   readonly isLoaded?: boolean;
+  /** The times that async services may use besides their timers. Without it, nothing follows the times of the code. */
+  readonly writtenTimesMs?: readonly number[];
+  /** These times and the timers, in ascending order. */
+  readonly listTimes?: () => readonly number[];
+  readonly longestStallMs?: number;
+  readonly hasStalls?: boolean;
 };

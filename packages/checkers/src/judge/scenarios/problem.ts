@@ -35,9 +35,10 @@ export type Rules = {
 
 export const problemIn = (run: Run, trial: Trial, rules: Rules): Problem | null =>
   unsafeIn(run, rules) ??
-  floodIn(run, trial) ??
-  noProgressIn(run, trial, rules) ??
-  reported("other", rules.scenario.wrong?.(run));
+  (trial.mayBeCut && run.endedBy === "events" ? null : problemAtEndOf(run, trial, rules));
+
+const problemAtEndOf = (run: Run, trial: Trial, rules: Rules): Problem | null =>
+  floodIn(run, trial) ?? noProgressIn(run, trial, rules) ?? reported("other", rules.scenario.wrong?.(run));
 
 export const unsafeIn = (run: Run, rules: Rules): Problem | null =>
   violationIn(run, rules) ?? wrongHistoryIn(run, rules) ?? illegalHistoryIn(run, rules);

@@ -40,7 +40,12 @@ const settingRules = {
   crashAfterMessages: "any",
   supplied: "any",
 } as const;
-const serviceRules = { ...settingRules, ...seedChoiceRules, scenarios: "object", longestStallMs: "any" } as const;
+const serviceRules = {
+  ...settingRules,
+  ...seedChoiceRules,
+  scenarios: "object",
+  longestStallMs: "any",
+} as const;
 const scenarioRules = { ...settingRules, sentence: "text", faults: "list" } as const;
 
 const harshId = "harsh-faults";
@@ -94,7 +99,11 @@ export function readScenarios(
     throw new Mistake("testService has nothing to run: give scenarios, or at least one seed.");
   all.forEach(checkScenario);
   for (const scenario of all) checkHarsh(scenario, common.targets);
-  return all.map((scenario) => ({ ...scenario, isLoaded, ...(isTimed && { writtenTimesMs, longestStallMs }) }));
+  return all.map((scenario) => ({
+    ...scenario,
+    isLoaded,
+    ...(isTimed && { writtenTimesMs, longestStallMs }),
+  }));
 }
 
 /** `checkHarsh` refuses a value that is no list. */

@@ -1,32 +1,37 @@
 import { plainCount } from "@lightcone/base";
 import { type Meter, replay, type Run, simulate, type SimulateOptions } from "@lightcone/simulation";
-import { type AnyProtocol, describeServices, type Origin } from "@lightcone/simulation/parts";
+import { type AnyProtocol, capturePrints, describeServices, type Origin } from "@lightcone/simulation/parts";
 import { Failure, Passed, untested } from "../finding.ts";
 import { propertyCode } from "../property-code.ts";
 import { remember, type SeedChoice, seedsOf } from "../seed-choice.ts";
+import { attempt, fullAllowance } from "./attempt.ts";
+import { listCodeTimes, usualLongestStallMs } from "./code-times.ts";
 import { ScenarioCoverage } from "./coverage.ts";
 import { playTrial, withoutDeadlines } from "./deadlines.ts";
 import { checkInvariant, monitorOf } from "./invariants.ts";
+import { withLongRecovery } from "./long-recovery.ts";
 import type { FullScenario } from "./options.ts";
 import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./problem.ts";
 import { impurityIn } from "./purity.ts";
 import { smallest } from "./smallest.ts";
-import { type Trial, trialOf, withAddedFaults, withCalmDelays } from "./trial.ts";
+import { runProbes, type Trial, trialOf, withAddedFaults } from "./trial.ts";
 
 /** Tries the seeds of a scenario until one fails. */
 export function runScenario(
   given: AnyProtocol,
-  scenario: FullScenario,
+  asked: FullScenario,
   choice: SeedChoice,
   meter: Meter | null,
 ): Failure | Passed {
   const said = new Map<string, string>();
-  const protocol = watched(given, scenario, said);
+  const protocol = watched(given, asked, said);
+  const scenario = withTimes(asked, protocol);
   const rules: Rules = { scenario, said, meter };
   const origin = originOfScenario(protocol, rules);
   const offset = meter?.seedOffset?.() ?? 0;
   const seeds = seedsOf(scenario.id, scenario.seeds, choice, meter?.failingSeeds?.() ?? [], offset);
   const coverage = new ScenarioCoverage(given, scenario);
+  const allowance = fullAllowance();
   for (const [done, seed] of seeds.entries()) {
     choice.onProgress?.({ check: scenario.sentence, seed, done, of: seeds.length });
     const status = `${scenario.sentence}: run ${done + 1} of ${seeds.length}`;
@@ -37,17 +42,19 @@ export function runScenario(
     // With a trace, the kernel checks more steps for changed arguments.
     const isThorough = seed === (choice.seed ?? 1 + offset);
     const trace = isThorough || scenario.wrong !== undefined || coverage.needsTrace;
-    const { trial, run, found } = attempt(
+    const attempted = attempt(
       trialOf(scenario, seed, player(protocol, counter)),
       (each) => play(each, trace),
       rules,
+      allowance,
     );
+    const { trial, run, found } = attempted;
     const impurity =
       (found || isThorough) && !run.exception
         ? impurityIn(withoutDeadlines(given), trial.options, meter)
         : null;
     if (!found && !impurity) {
-      coverage.add(run, trial);
+      coverage.add(attempted);
       continue;
     }
     if (choice.memory) remember(choice.memory, scenario.id, seed);
@@ -96,18 +103,17 @@ function failureOf(
   );
 }
 
-/** Runs a trial. If only the model's long delays can be the reason for missing progress, it runs again without them. */
-function attempt(
-  planned: Trial,
-  play: (trial: Trial) => { trial: Trial; run: Run },
-  rules: Rules,
-): { trial: Trial; run: Run; found: Problem | null } {
-  const { trial, run } = play(planned);
-  const found = problemIn(run, trial, rules);
-  const calmer = found?.kind === "progress" ? withCalmDelays(trial) : null;
-  if (calmer === null) return { trial, run, found };
-  const again = play(calmer);
-  return { ...again, found: problemIn(again.run, again.trial, rules) };
+/** Adds the times of async code. They are found when a seed first needs them. */
+function withTimes(scenario: FullScenario, protocol: AnyProtocol): FullScenario {
+  const { writtenTimesMs, longestStallMs = 0 } = scenario;
+  if (!writtenTimesMs) return scenario;
+  const mostMs = Math.max(longestStallMs, usualLongestStallMs);
+  const probe = () => runProbes(scenario, player(protocol));
+  let timesMs: number[] | undefined;
+  return {
+    ...scenario,
+    listTimes: () => (timesMs ??= listCodeTimes(writtenTimesMs, capturePrints(probe).value, mostMs)),
+  };
 }
 
 const unrepeatable: Problem = {
@@ -140,7 +146,10 @@ function watched(
 function originOfScenario(protocol: AnyProtocol, rules: Rules): Origin {
   const later = { ...rules, meter: null };
   const find = (run: Run) => {
-    const trial = withAddedFaults(trialOf(rules.scenario, run.options.seed, player(protocol)), run);
+    const usual = trialOf(rules.scenario, run.options.seed, player(protocol));
+    const longer =
+      run.options.untilMs > usual.options.until.timeMs ? withLongRecovery(usual, rules.scenario) : null;
+    const trial = withAddedFaults(longer ?? usual, run);
     if (run.violations.length > 0) replay(run); // the sentences of invariants are about the latest run
     const isShrunk = run.options.maxEvents < trial.options.until.events;
     return isShrunk
@@ -150,7 +159,8 @@ function originOfScenario(protocol: AnyProtocol, rules: Rules): Origin {
   return {
     rerun(seed, meter) {
       const trial = trialOf(rules.scenario, seed, player(protocol, meter));
-      return playTrial(protocol, rules.scenario, trial, { trace: true, meter }).run;
+      const play = (each: Trial) => playTrial(protocol, rules.scenario, each, { trace: true, meter });
+      return (rules.scenario.listTimes ? attempt(trial, play, later) : play(trial)).run;
     },
     wrong: (run) => find(run)?.says ?? null,
     eventOf: (run) => find(run)?.event?.() ?? run.metrics.events - 1,

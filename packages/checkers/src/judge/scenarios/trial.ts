@@ -13,8 +13,9 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
-import { checkedOptions, nameNodes } from "@lightcone/simulation/parts";
+import { checkedOptions, nameNodes, type Rest } from "@lightcone/simulation/parts";
 import { crashAfterMessage } from "./crash-after-messages.ts";
+import { hasStall, planStall } from "./long-stall.ts";
 import type { FullScenario, Variation } from "./options.ts";
 import { standardClients } from "./standard-clients.ts";
 
@@ -27,6 +28,10 @@ export type Trial = {
   readonly scripted: readonly Fault[];
   readonly calmAtMs: number;
   readonly recoverMs: number;
+  /** The duration of its long stall, if it has one. */
+  readonly stallMs?: number;
+  /** Whether its limit of events only saves time, so that reaching it is no failure. */
+  readonly mayBeCut?: boolean;
 };
 
 const usualCalmAtMs = 3_000;
@@ -47,10 +52,67 @@ export function trialOf(
   simulate: (options: SimulateOptions) => Run,
 ): Trial {
   function planned(changes: Variation): Trial {
+    const stalled =
+      scenario.hasStalls && hasStall(seed) ? stalledTrial(scenario, seed, changes, simulate) : null;
+    if (stalled) return stalled;
     const trial = varied(scenario, seed, changes);
     return scenario.crashAfterMessages ? withAimedCrash(trial, scenario, simulate) : trial;
   }
   return planned(scenario.vary?.(seed, (changes = {}) => simulate(planned(changes).options)) ?? {});
+}
+
+/** A preview of code that polls may end before its time. */
+const eventsOfPreview = 5_000;
+
+/** A trial with one long stall in place of the harsh faults. Null if none is possible. */
+function stalledTrial(
+  scenario: FullScenario,
+  seed: number,
+  changes: Variation,
+  simulate: (options: SimulateOptions) => Run,
+): Trial | null {
+  const calm = varied({ ...scenario, harsh: [] }, seed, changes);
+  const { options, recoverMs } = calm;
+  // The faults of `vary` may need the bound on crashed nodes, or a certain end.
+  if (calm.scripted.length > 0 || changes.until) return null;
+  const stall = planStall({
+    ...(scenario.harsh && { harsh: scenario.harsh }),
+    seed,
+    model: options.model,
+    targets: scenario.targets ?? nameNodes(options.nodes, "testService"),
+    timesMs: scenario.listTimes!(),
+    longestMs: scenario.longestStallMs!,
+    preview: (rests, timeMs) =>
+      simulate({
+        ...withRests(calm, rests).options,
+        trace: true,
+        until: { timeMs, events: eventsOfPreview },
+      }),
+  });
+  if (stall === null) return null;
+  const { timing } = options.model;
+  const calmAtMs = Math.max(stall.endMs, timing.kind === "partiallySynchronous" ? timing.gstMs : 0);
+  const model = { ...options.model, links: { ...options.model.links, calmAtMs } };
+  const stalled = { ...calm, options: { ...options, model, faults: stall.faults }, calmAtMs };
+  const trial = lastingUntil(withRests(stalled, stall.rests), calmAtMs + 1.25 * recoverMs);
+  return { ...trial, stallMs: stall.forMs, mayBeCut: true };
+}
+
+/** The same trial, in which the clients also rest in these later periods. */
+export function withRests(trial: Trial, rests: readonly Rest[]): Trial {
+  const { options } = trial;
+  if (!options.workload) return trial;
+  const workload = { ...options.workload, rests: [...(options.workload.rests ?? []), ...rests] };
+  return { ...trial, options: { ...options, workload } };
+}
+
+/** The runs that show the timers of the code: one without harsh faults, and two with those of the scenario. */
+export function runProbes(scenario: FullScenario, simulate: (options: SimulateOptions) => Run): Run[] {
+  const plain = { ...scenario, hasStalls: false, crashAfterMessages: false };
+  const until = { timeMs: usualCalmAtMs, events: eventsOfPreview };
+  return [{ ...plain, harsh: [] }, plain, plain].map((each, place) =>
+    simulate({ ...trialOf(each, place + 1, simulate).options, trace: true, until }),
+  );
 }
 
 /** Runs are deterministic, so a crash that is aimed at a message of a first run changes nothing before that message. */

@@ -3,7 +3,7 @@ import { scriptOf } from "@lightcone/simulation/parts";
 import { leastFailing } from "../minimize.ts";
 import type { Search } from "../search.ts";
 import { isRepair } from "./disruptions.ts";
-import { workloadFrom } from "./script.ts";
+import { withRestsOf, workloadFrom } from "./script.ts";
 
 /**
  * Less waiting: each fault and each scripted operation follows sooner after the previous one, and everything after it
@@ -69,8 +69,6 @@ const atAnotherTime = (fault: Fault, change: (atMs: number) => number): Fault =>
 function askedAtOtherTimes(workload: Workload, change: (atMs: number) => number): Workload {
   const script = scriptOf(workload);
   if (!script) return workload;
-  return workloadFrom({
-    ...script,
-    lines: script.lines.map((line) => ({ ...line, atMs: change(line.atMs) })),
-  })!;
+  const lines = script.lines.map((line) => ({ ...line, atMs: change(line.atMs) }));
+  return withRestsOf(workload, workloadFrom({ ...script, lines })!);
 }

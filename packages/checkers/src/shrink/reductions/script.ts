@@ -47,3 +47,7 @@ const invocationsOf = ({ history }: Run, client: NodeId) =>
 /** Clients that follow a script; null if the script is empty. */
 export const workloadFrom = ({ lines, ...options }: Script): Workload | null =>
   lines.length > 0 ? scripted(lines, options) : null;
+
+/** Clients that did not rest would fill a long stall with retries. */
+export const withRestsOf = (former: Workload | undefined, workload: Workload): Workload =>
+  former?.rests ? { ...workload, rests: former.rests } : workload;

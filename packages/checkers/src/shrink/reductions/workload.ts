@@ -3,7 +3,7 @@ import { type Script, scriptOf } from "@lightcone/simulation/parts";
 import { minimize } from "../minimize.ts";
 import type { Search } from "../search.ts";
 import { offerWithFewer } from "./retarget-faults.ts";
-import { recordedScript, withRecordedNodes, workloadFrom } from "./script.ts";
+import { recordedScript, withRecordedNodes, withRestsOf, workloadFrom } from "./script.ts";
 import { seedsToTry } from "./seed.ts";
 
 /**
@@ -22,10 +22,10 @@ export function lessWork(search: Search): void {
 }
 
 function withWorkload(
-  { workload: _, ...others }: SimulateOptions,
+  { workload: former, ...others }: SimulateOptions,
   workload: Workload | null,
 ): SimulateOptions {
-  return workload ? { ...others, workload } : others;
+  return workload ? { ...others, workload: withRestsOf(former, workload) } : others;
 }
 
 const countOf = ({ clients }: Workload): number => (typeof clients === "number" ? clients : clients.length);

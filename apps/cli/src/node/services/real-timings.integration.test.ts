@@ -1,0 +1,104 @@
+/** Bugs that need a fault of seconds or minutes, in services that are tested with the defaults. */
+import { judgmentText, testService } from "@lightcone/checkers/judge";
+import { defineServices } from "@lightcone/services";
+import { describe, expect, it, vi } from "vitest";
+import { deep } from "@lightcone/config/covered";
+import { loadService } from "./load.ts";
+
+vi.setConfig({ testTimeout: 300_000 });
+
+/** Loads these exports of a fixture. Each reports `isWrong` if it sees harm. */
+async function test(file, nodes, env, options = {}) {
+  const services = {};
+  for (const name of new Set(nodes.map((node) => node.replace(/\d$/, ""))))
+    services[name] = await loadService(new URL(`./fixtures/timings/${file}.js`, import.meta.url), {
+      export: name,
+      env,
+    });
+  const always = { "no harm is done": (all) => all.every(({ state }) => !state.isWrong) };
+  return testService(defineServices(services, { always }), {
+    nodes,
+    targets: nodes.filter((node) => node.startsWith("api")),
+    specification: null,
+    mix: [{ operation: { method: "POST", path: "/work" } }],
+    ...options,
+  });
+}
+
+function expectHarm(judgment) {
+  const text = judgmentText(judgment);
+  expect(judgment.findings[0].reason, text).toBe("no harm is done");
+  expect(text.split("\n").length, text).toBeLessThan(25);
+}
+
+function expectPass(judgment, longest = /Longest fault: .* \d{2,3},\d{3} ms\./) {
+  const text = judgmentText(judgment);
+  expect(judgment.passes, text).toBe(true);
+  expect(text).toMatch(longest);
+}
+
+const fewerSeeds = { seeds: deep(40, 150) };
+
+describe("a lease", () => {
+  const count = (env, options) => test("lease", ["api1", "api2", "locks", "store"], env, options);
+
+  it.each(["200", "10000", "60000"])("of %s ms loses an update without fencing", async (LEASE_MS) =>
+    expectHarm(await count({ LEASE_MS })),
+  );
+
+  it.each(["10000", "60000"])("of %s ms passes with fencing", async (LEASE_MS) =>
+    expectPass(await count({ LEASE_MS, FENCES: "yes" }, fewerSeeds)),
+  );
+
+  it("that never ends makes no progress", async () => {
+    const { findings } = await count({ LEASE_MS: "Infinity" }, { shrink: false });
+    expect(findings[0].reason).toBe("no progress");
+  });
+
+  it("must end within a given recoverMs", async () => {
+    const { findings } = await count(
+      { LEASE_MS: "10000", FENCES: "yes" },
+      { recoverMs: 2_000, shrink: false },
+    );
+    expect(findings[0].reason).toBe("no progress");
+  });
+
+  it("fails again with its seed alone", async () => {
+    const [{ seed }] = (await count({ LEASE_MS: "10000" }, { shrink: false })).findings;
+    expectHarm(await count({ LEASE_MS: "10000" }, { seed }));
+  });
+});
+
+describe("a payment", () => {
+  const pay = (env, options) => test("payment", ["api", "bank"], env, options);
+
+  it("happens twice if a sweeper forgets its key after a minute", async () =>
+    expectHarm(await pay({ KEY_TTL_SECONDS: "60" })));
+
+  it("happens twice if the retry after a timeout of 30 s has a new key", async () =>
+    expectHarm(await pay({ KEY_TTL_SECONDS: "86400", RENEWS_KEY: "yes" })));
+
+  it("happens once if its key lasts a day", async () =>
+    expectPass(await pay({ KEY_TTL_SECONDS: "86400" }, fewerSeeds)));
+
+  it("happens once if no stall may outlast its key", async () =>
+    expectPass(
+      await pay({ KEY_TTL_SECONDS: "60" }, { ...fewerSeeds, longestStallMs: 20_000 }),
+      /Longest fault: .* 20,000 ms\./,
+    ));
+
+  it("names its short faults if stalls are switched off", async () =>
+    expectPass(
+      await pay({ KEY_TTL_SECONDS: "60" }, { seeds: 10, longestStallMs: 0 }),
+      /Longest fault: .* \d{3} ms\./,
+    ));
+});
+
+describe("a late write", () => {
+  const save = (env, options) => test("late-write", ["api", "store"], env, options);
+
+  it("overwrites a newer one after its timeout of 5 s", async () => expectHarm(await save({})));
+
+  it("is harmless if the store compares versions", async () =>
+    expectPass(await save({ COMPARES: "yes" }, fewerSeeds)));
+});

@@ -1,0 +1,33 @@
+/** Gives async services the time for recovery that their own timeouts and lifetimes need. */
+import type { Rest } from "@lightcone/simulation/parts";
+import { restBetween } from "./long-stall.ts";
+import type { FullScenario } from "./options.ts";
+import { lastingUntil, type Trial, withRests } from "./trial.ts";
+
+/** A timeout may be followed by a lease, and that by a sweeper. */
+const timesInRow = 3;
+
+/**
+ * The same trial with a later end, or null if the usual time is enough. The clients only try now and then, until they
+ * work again for the usual time before the deadline.
+ */
+export function withLongRecovery(trial: Trial, scenario: FullScenario): Trial | null {
+  const { calmAtMs, recoverMs: usualMs, stallMs = 0 } = trial;
+  const { listTimes, longestStallMs = 0, recoverMs: givenMs, untilMs } = scenario;
+  if (!listTimes || givenMs !== undefined || untilMs !== undefined) return null;
+  // A backoff may have grown throughout a stall.
+  const extraMs = Math.ceil(timesInRow * (listTimes().at(-1) ?? 0) + 2 * stallMs);
+  if (extraMs === 0) return null;
+  const recoverMs = usualMs + extraMs;
+  const rests = listRests(calmAtMs, calmAtMs + extraMs, Math.max(usualMs, longestStallMs / 10));
+  const longer = lastingUntil(withRests(trial, rests), calmAtMs + recoverMs + usualMs / 2);
+  return { ...longer, recoverMs, mayBeCut: false };
+}
+
+/** Each rest is twice as long as the one before it, up to `mostMs`. Between two rests, each client acts once. */
+function listRests(fromMs: number, toMs: number, mostMs: number): Rest[] {
+  const rests: Rest[] = [];
+  for (let atMs = fromMs, forMs = 2_000; atMs < toMs; atMs += forMs, forMs = Math.min(2 * forMs, mostMs))
+    rests.push(...restBetween(atMs + 1, Math.min(atMs + forMs, toMs)));
+  return rests;
+}
