@@ -35,6 +35,7 @@ const notImported = {
       "src/node/services/fixtures/programs.js",
       "test/fixtures/*.ts",
     ],
+    ignoreDependencies: ["hono"],
   },
   components: {
     ignoreDependencies: ["tsx"],
