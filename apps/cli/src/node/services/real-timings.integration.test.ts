@@ -37,7 +37,7 @@ function expectPass(judgment, longest = /Longest fault: .* \d{2,3},\d{3} ms\./) 
   expect(text).toMatch(longest);
 }
 
-const fewerSeeds = { seeds: deep(40, 150) };
+const fewerSeeds = { seeds: deep(25, 100) };
 
 describe("a lease", () => {
   const count = (env, options) => test("lease", ["api1", "api2", "locks", "store"], env, options);
@@ -65,7 +65,9 @@ describe("a lease", () => {
 
   it("fails again with its seed alone", async () => {
     const [{ seed }] = (await count({ LEASE_MS: "10000" }, { shrink: false })).findings;
-    expectHarm(await count({ LEASE_MS: "10000" }, { seed }));
+    const alone = await count({ LEASE_MS: "10000" }, { seed, shrink: false });
+    expectHarm(alone);
+    expect(judgmentText(alone)).toMatch(/At \d{5}/);
   });
 });
 

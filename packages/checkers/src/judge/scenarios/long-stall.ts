@@ -48,8 +48,17 @@ type Aim = {
 const workMs = 800;
 const instantMs = 0.001;
 
-/** Two of five seeds have a stall, both odd and even ones. */
-export const hasStall = (seed: number): boolean => seed % 5 === 3 || seed % 5 === 0;
+/** The seeds of stalls are negative, so that the others keep their harsh faults. */
+export const hasStall = (seed: number): boolean => seed < 0;
+
+/** Adds three seeds with a stall for five with harsh faults. `offset` is that of private seeds. */
+export function addStallSeeds(seeds: readonly number[], offset: number): number[] {
+  const countUpTo = (place: number) => Math.floor((3 * place) / 5);
+  const all = seeds.flatMap((seed, place) =>
+    countUpTo(place + 1) > countUpTo(place) ? [seed, -offset - countUpTo(place + 1)] : [seed],
+  );
+  return [...new Set(all)];
+}
 
 /** Null if the model or the choice of harsh faults allows no stall. */
 export function planStall(setting: StallSetting): LongStall | null {
@@ -57,7 +66,7 @@ export function planStall(setting: StallSetting): LongStall | null {
   if (ways.length === 0) return null;
   const { seed, timesMs, preview, targets } = setting;
   const draws = drawsOf(seed, "long stall", 0);
-  const turn = Math.abs(Math.floor((2 * seed - 5) / 5));
+  const turn = -seed - 1;
   // Some messages are sent only when a time is over, such as those of a sweeper, or of a cache that has expired.
   const laterMs = turn % 5 === 4 ? (pick(timesMs, draws) ?? 0) : 0;
   const earlyRests = restBetween(workMs / 2, laterMs - 100);

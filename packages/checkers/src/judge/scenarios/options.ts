@@ -109,10 +109,10 @@ export type ServiceOptions<State> = ServiceSetting<State> &
   SeedChoice & {
     /** They run first, in order. */
     readonly scenarios?: Readonly<Record<string, Scenario<State>>>;
-    /** The number of seeds with harsh faults. Default 100, or 150 if some of them have stalls. */
+    /** The number of seeds with harsh faults. Default 100. */
     readonly seeds?: number;
     /**
-     * For async services, two of five seeds stall a node or a message beyond the timeouts and lifetimes of the code, for at
+     * For async services, further seeds, which are negative, stall a node or a message beyond the timeouts and lifetimes of the code, for at
      * most this long. Default 330,000, but 0 with `untilMs`, and in `serviceChecks` unless the modules are loaded.
      */
     readonly longestStallMs?: number;

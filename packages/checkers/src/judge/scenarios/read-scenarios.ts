@@ -65,7 +65,7 @@ export function readScenarios(
   const isTimed = isAsync && (followsTimes || isLoaded || options.longestStallMs !== undefined);
   const { longestStallMs = isTimed && options.untilMs === undefined ? usualLongestStallMs : 0 } = options;
   const hasStalls = longestStallMs > 0 && allowsStalls(options.harsh);
-  const { scenarios = {}, seeds = hasStalls ? 150 : 100, ...common } = options;
+  const { scenarios = {}, seeds = 100, ...common } = options;
   requireRanges("testService", { seeds: [seeds, whole(0)], longestStallMs: [longestStallMs, zeroOrMore] });
   if (longestStallMs > 0 && !isAsync)
     throw new Mistake(

@@ -10,6 +10,7 @@ import { ScenarioCoverage } from "./coverage.ts";
 import { playTrial, withoutDeadlines } from "./deadlines.ts";
 import { checkInvariant, monitorOf } from "./invariants.ts";
 import { withLongRecovery } from "./long-recovery.ts";
+import { addStallSeeds } from "./long-stall.ts";
 import type { FullScenario } from "./options.ts";
 import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./problem.ts";
 import { impurityIn } from "./purity.ts";
@@ -29,7 +30,8 @@ export function runScenario(
   const rules: Rules = { scenario, said, meter };
   const origin = originOfScenario(protocol, rules);
   const offset = meter?.seedOffset?.() ?? 0;
-  const seeds = seedsOf(scenario.id, scenario.seeds, choice, meter?.failingSeeds?.() ?? [], offset);
+  const usualSeeds = seedsOf(scenario.id, scenario.seeds, choice, meter?.failingSeeds?.() ?? [], offset);
+  const seeds = scenario.hasStalls ? addStallSeeds(usualSeeds, offset) : usualSeeds;
   const coverage = new ScenarioCoverage(given, scenario);
   const allowance = fullAllowance();
   for (const [done, seed] of seeds.entries()) {
