@@ -118,10 +118,14 @@ export class Calls {
       run.connections?.abandon(message);
       fail(error);
     };
-    const limit =
-      platform && timers.start("fetch", HEADERS_TIMEOUT_MS, () => giveUp(failureWith(headersTimeout)));
+    const hasLimit = platform !== null && !run.surroundings.lacksFetchLimit;
+    const limit = hasLimit
+      ? timers.start("fetch", HEADERS_TIMEOUT_MS, () => giveUp(failureWith(headersTimeout)))
+      : null;
+    const noteEnd = platform && run.noteOpenCall({ request: line, to, site });
     const close = () => {
       this.open.delete(id);
+      noteEnd?.();
       if (limit !== null) timers.remove(limit);
       run.connections?.forget(message);
       signal.removeEventListener("abort", abort);

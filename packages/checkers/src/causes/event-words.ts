@@ -27,7 +27,14 @@ export function eventWords(execution: Execution, event: number, missed?: Executi
   const sent = missed ? `; ${missing(execution, missed)}` : changed === "" ? sending(execution, event) : "";
   const site = ["message", "timer"].includes(execution.events[event]!.kind) ? resumedAt : null;
   const continued = site ? `, and continues at ${site}` : "";
-  return happening(execution, event) + crashTime(execution, event) + continued + changed + sent;
+  return (
+    happening(execution, event) +
+    crashTime(execution, event) +
+    pauseLength(execution, event) +
+    continued +
+    changed +
+    sent
+  );
 }
 
 /** A restart names the time of its crash, so that the crash needs no line of its own. */
@@ -36,6 +43,14 @@ function crashTime({ events }: Execution, event: number): string {
   if (kind !== "restart") return "";
   const crash = events.findLast((other, i) => i < event && other.node === node && other.kind === "crash");
   return crash ? ` at ${ms(crash.at)}` : "";
+}
+
+/** The pause of an async service may last for minutes, so it names its length. */
+function pauseLength({ events, states, faults }: Execution, event: number): string {
+  const { kind, after } = events[event]!;
+  if (kind !== "pause" || resumedAtIn(states[after]) === undefined) return "";
+  const pause = faults?.find((fault) => fault.event === event && fault.words.includes(" pauses for "));
+  return pause?.words.slice(pause.words.lastIndexOf(" for ")) ?? "";
 }
 
 /** An event without its time and its data: "B receives Vote from C". */

@@ -5,6 +5,7 @@ import { fewerRepairs, weakerFaults } from "./reductions/faults.ts";
 import { lessChance } from "./reductions/less-chance.ts";
 import { nameMessages } from "./reductions/named-messages.ts";
 import { fewerNodes, plainNames } from "./reductions/nodes.ts";
+import { shorterRests } from "./reductions/rests.ts";
 import { smallSeed } from "./reductions/seed.ts";
 import { fewerVersions } from "./reductions/versions.ts";
 import { lessWork } from "./reductions/workload.ts";
@@ -36,9 +37,12 @@ const without = (...left: readonly Reduction[]) => all.filter((each) => !left.in
 
 const reductionsOf = {
   everything: all,
-  "not the nodes": [shorterEpisode, fewerDisruptions, ...without(...ofCluster, smallSeed)].flatMap(
-    (reduction) => [tightEnd, reduction],
-  ),
+  "not the nodes": [
+    shorterRests,
+    shorterEpisode,
+    fewerDisruptions,
+    ...without(...ofCluster, smallSeed),
+  ].flatMap((reduction) => [tightEnd, reduction]),
   "neither nodes nor times": without(...ofCluster, earlierTimes),
   "only faults": [endAtDeadline, calmerLinks, fewerDisruptions],
 } satisfies Record<string, readonly Reduction[]>;

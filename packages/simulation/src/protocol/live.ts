@@ -16,6 +16,8 @@ export type Surroundings = {
   readonly states?: Readonly<Record<string, object>>;
   /** Whether a service is a loaded module, which is written for real servers. */
   readonly isLoaded?: boolean;
+  /** Whether the `fetch` of loaded modules waits for an answer forever, unlike Node's. */
+  readonly lacksFetchLimit?: boolean;
   /** The numbers in the code of loaded modules that may be times. */
   readonly writtenTimesMs?: readonly number[];
 };

@@ -50,6 +50,8 @@ export class Trace {
   readonly warnings: RunWarning[] = [];
   /** By event, the last call of a service that was not sent, because its signal was already aborted. @internal */
   readonly abortedCalls = new Map<number, { readonly to: string; readonly site: string | null }>();
+  /** The calls of loaded modules that have not ended, each with the event that made it. @internal */
+  readonly openCalls = new Set<OpenCall & { readonly event: number }>();
   /** How many random numbers the code of the nodes has drawn. `choiceSeed` changes them all, and can load some. @internal */
   readonly draws = { plain: 0, loadable: 0 };
   private readonly nodes: number;
@@ -88,3 +90,6 @@ export class Trace {
     return checkpoints;
   }
 }
+
+/** A call such as "POST /pay", its receiver, and the line that made it. @internal */
+export type OpenCall = { readonly request: string; readonly to: string; readonly site: string | null };

@@ -1,6 +1,7 @@
 /** Loads a module of the user's project as a service. Each node evaluates the bundle anew, so it has its own variables. */
 import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { foldConstants } from "@lightcone/cells/fold-constants";
 import type { Service, ServiceContext } from "@lightcone/services";
 import { placeInStack } from "@lightcone/services/compile";
 import { writtenTimes } from "@lightcone/services/loader";
@@ -61,7 +62,7 @@ export async function loadService(
     addPlace(error);
     addAdvice(error);
   }
-  const timesMs = listWrittenTimes(listOwnLines().join("\n"), env);
+  const timesMs = listWrittenTimes(listOwnLines(foldConstants(bundle.code)).join("\n"), env);
   return Object.assign(service, { [placeInStack]: explain, [writtenTimes]: timesMs });
 }
 

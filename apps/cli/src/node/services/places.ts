@@ -57,8 +57,8 @@ export function placesIn(bundle: Bundle) {
     Reflect.set(error, "message", `${asWritten(String(error.message))} (${site})`);
   }
 
-  /** The bundle without the lines of packages and of the bundler. */
-  const listOwnLines = () => lines.filter((line, place) => siteOf(place + 1, line.search(/\S/)) !== null);
+  /** Leaves out the lines of packages and of the bundler. `code` has the lines of the bundle, perhaps rewritten. */
+  const listOwnLines = (code: string) => code.split("\n").filter((_, place) => siteOf(place + 1) !== null);
 
   return { filename, placeOf, siteOf, placesInStack, addPlace, listOwnLines };
 }

@@ -50,6 +50,11 @@ describe("a lease", () => {
     expectPass(await count({ LEASE_MS, FENCES: "yes" }, fewerSeeds)),
   );
 
+  it("of 10 s has a story whose stall is hardly longer, whatever other times the code has", async () => {
+    const text = judgmentText(await count({ LEASE_MS: "10000", OTHER_MS: "90000" }));
+    expect(text).toMatch(/(pauses for|in transit until) (9|10|11)\d{3}\b/);
+  });
+
   it("that never ends makes no progress", async () => {
     const { findings } = await count({ LEASE_MS: "Infinity" }, { shrink: false });
     expect(findings[0].reason).toBe("no progress");
@@ -93,6 +98,24 @@ describe("a payment", () => {
     expectPass(
       await pay({ KEY_TTL_SECONDS: "60" }, { seeds: 10, longestStallMs: 0 }),
       /Longest fault: .* \d{3} ms\./,
+    ));
+});
+
+describe("a shared call", () => {
+  const ask = (env, options) => test("shared-call", ["api", "rates"], { TIMEOUT_MS: "0", ...env }, options);
+
+  it("makes no progress without a timeout, although another time allows a recovery after Node's limit", async () => {
+    const text = judgmentText(await ask({}, { shrink: false }));
+    expect(text).toMatch(/api calls GET \/rate on rates at line 11 of \S*shared-call.js without a timeout/);
+    expect(text).toMatch(
+      /Times found in the code: .*180 s\. Deadline for recovery: \d+ s after the faults\./,
+    );
+  });
+
+  it("passes with a timeout of minutes", async () =>
+    expectPass(
+      await ask({ TIMEOUT_MS: "240000" }, { seeds: deep(10, 100) }),
+      /Longest fault: .* ms\. Times found in the code: .*180 s, 240 s\. Deadline for recovery: 722 s .* Errors:/,
     ));
 });
 

@@ -42,7 +42,9 @@ export function attempt(
   if (allowance.forRecovery <= 0) return { ...second, found: null, isCut: true };
   const third = judge(longer);
   allowance.forRecovery -= third.run.metrics.events;
-  return third;
+  // Only a run with the limit shows harm that can really happen.
+  const isUnreal = longer.lacksFetchLimit && third.found !== null && third.found.kind !== "progress";
+  return isUnreal ? judge({ ...longer, lacksFetchLimit: false }) : third;
 }
 
 function withFewEvents(trial: Trial, allowance: Allowance): Trial {

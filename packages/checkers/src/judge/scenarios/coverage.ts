@@ -15,9 +15,12 @@ import type { Tested } from "../judgment.ts";
 import { isObservation } from "../observations.ts";
 import { testedBy } from "../tested.ts";
 import type { Attempt } from "./attempt.ts";
+import { computeExtraMs } from "./long-recovery.ts";
 import { findLongestFault, type LongFault } from "./longest-fault.ts";
 import type { FullScenario } from "./options.ts";
 import { onlyRefusedSince, withoutExcusedOperations } from "./refusals.ts";
+import { describeTimes } from "./time-clues.ts";
+import { usualRecoverMs } from "./trial.ts";
 
 /** The kind of fault by which each harsh fault shows in a run. */
 const signOf: Readonly<Record<HarshKind, FaultKind>> = {
@@ -103,13 +106,17 @@ export class ScenarioCoverage {
     );
     if (this.hasClients && this.scenario.specification && !this.hasObservation)
       undecided.push(linearizability);
-    const tested = testedBy(this.coverage, [...undecided, ...this.unreached]);
+    const { recoverMs = usualRecoverMs } = this.scenario;
+    const extraMs = computeExtraMs(this.scenario);
+    const remark = extraMs > 0 && this.scenario.hasStalls ? ", plus twice the length of a stall" : "";
+    const times = describeTimes(this.scenario, recoverMs + extraMs, remark);
+    const reach = [...(this.longestFault ? [this.longestFault.says] : []), ...times];
+    const tested = testedBy(this.coverage, [...undecided, ...this.unreached], reach);
     const excuses = [...this.onlyRefused].map(
       ([kind, runs]) =>
         `In ${plainCount(runs, "run")}, no ${kind} succeeded after the faults: mayRefuse allows that, even if the service is stuck.`,
     );
     const limits = this.testsOnlyProgress ? ["Only progress was tested: no answer was checked."] : [];
-    if (this.longestFault) limits.push(this.longestFault.says);
     if (this.cutRuns > 0)
       limits.push(
         `Recovery was not judged in ${plainCount(this.cutRuns, "run")}, because waiting took too many events. Look for code that polls.`,

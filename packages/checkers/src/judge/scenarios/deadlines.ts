@@ -1,6 +1,6 @@
 /** Judges the protocol's `eventually` properties. Their time begins when the faults end. */
 import { type Meter, type Run, simulate } from "@lightcone/simulation";
-import type { AnyProtocol } from "@lightcone/simulation/parts";
+import { type AnyProtocol, surroundingsOf, withSurroundings } from "@lightcone/simulation/parts";
 import type { FullScenario } from "./options.ts";
 import { lastingUntil, type Trial } from "./trial.ts";
 
@@ -14,11 +14,14 @@ export const isDeadline = ({ protocol }: Run, property: string): boolean =>
 
 /** Runs a trial, and makes it longer if a deadline needs that. */
 export function playTrial(
-  protocol: AnyProtocol,
+  given: AnyProtocol,
   { progress, untilMs }: FullScenario,
   planned: Trial,
   { trace, meter }: { readonly trace: boolean; readonly meter: Meter | undefined },
 ): { trial: Trial; run: Run } {
+  const protocol = planned.lacksFetchLimit
+    ? withSurroundings(given, { ...surroundingsOf(given), lacksFetchLimit: true })
+    : given;
   const play = (version: AnyProtocol, trial: Trial) => ({
     trial,
     run: simulate(version as never, { ...trial.options, trace }, meter),

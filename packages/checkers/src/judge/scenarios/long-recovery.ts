@@ -9,19 +9,24 @@ const timesInRow = 3;
 
 /**
  * The same trial with a later end, or null if the usual time is enough. The clients only try now and then, until they
- * work again for the usual time before the deadline.
+ * work again for the usual time before the deadline. That may be later than the limit of Node's `fetch`, which is no
+ * recovery, so the trial lacks it.
  */
 export function withLongRecovery(trial: Trial, scenario: FullScenario): Trial | null {
-  const { calmAtMs, recoverMs: usualMs, stallMs = 0 } = trial;
-  const { listTimes, longestStallMs = 0, recoverMs: givenMs, untilMs } = scenario;
-  if (!listTimes || givenMs !== undefined || untilMs !== undefined) return null;
-  // A backoff may have grown throughout a stall.
-  const extraMs = Math.ceil(timesInRow * (listTimes().at(-1) ?? 0) + 2 * stallMs);
+  const { calmAtMs, recoverMs: usualMs, stallMs } = trial;
+  const { longestStallMs = 0 } = scenario;
+  const extraMs = computeExtraMs(scenario, stallMs);
   if (extraMs === 0) return null;
   const recoverMs = usualMs + extraMs;
   const rests = listRests(calmAtMs, calmAtMs + extraMs, Math.max(usualMs, longestStallMs / 10));
   const longer = lastingUntil(withRests(trial, rests), calmAtMs + recoverMs + usualMs / 2);
-  return { ...longer, recoverMs, mayBeCut: false };
+  return { ...longer, recoverMs, mayBeCut: false, lacksFetchLimit: scenario.isLoaded === true };
+}
+
+/** How much longer than usual a recovery may take. A backoff may have grown throughout a stall. */
+export function computeExtraMs({ listTimes, recoverMs, untilMs }: FullScenario, stallMs = 0): number {
+  if (!listTimes || recoverMs !== undefined || untilMs !== undefined) return 0;
+  return Math.ceil(timesInRow * (listTimes().at(-1) ?? 0) + 2 * stallMs);
 }
 
 /** Each rest is twice as long as the one before it, up to `mostMs`. Between two rests, each client acts once. */

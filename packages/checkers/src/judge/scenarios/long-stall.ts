@@ -1,6 +1,6 @@
 /**
  * Aims one long stall at a message. The moment in which a stall does harm may last only a millisecond, as between a read
- * and a write under a lease, so the seeds take all kinds of messages in turn. The clients rest for most of the stall.
+ * and a write under a lease, so the seeds follow a schedule of all kinds of messages. The clients rest for most of the stall.
  */
 import {
   crash,
@@ -15,6 +15,7 @@ import {
 import { type Draws, drawsOf, isRedirect, kindOfOperation, type Rest } from "@lightcone/simulation/parts";
 import { envelopesOf, type Sent } from "./envelopes.ts";
 import type { FullScenario } from "./options.ts";
+import { isLate, lookUpStall, type Target, type Way } from "./stall-schedule.ts";
 
 /** The faults of a stall, the periods in which the clients do nothing, its duration and its end. */
 export type LongStall = {
@@ -24,10 +25,15 @@ export type LongStall = {
   readonly endMs: number;
 };
 
-export type StallSetting = Pick<FullScenario, "harsh"> & {
-  readonly seed: number;
+/** `nodes` are those that may pause or crash. */
+type Limits = Pick<FullScenario, "harsh"> & {
   readonly model: SystemModel;
-  readonly targets: readonly NodeId[];
+  readonly nodes: readonly NodeId[];
+};
+
+export type StallSetting = Limits & {
+  readonly seed: number;
+  readonly listTargets: () => readonly Target[];
   /** The times of the code, in ascending order. */
   readonly timesMs: readonly number[];
   readonly longestMs: number;
@@ -35,104 +41,110 @@ export type StallSetting = Pick<FullScenario, "harsh"> & {
   readonly preview: (rests: readonly Rest[], untilMs: number) => Run;
 };
 
-/** One way to stall. `kind` is the same for all messages that play the same part. */
-type Aim = {
-  readonly kind: string;
-  readonly way: "delay" | "pause" | "crash";
-  readonly isFirstChoice: boolean;
+/** One way to stall one message. */
+type Aim = Target & {
   readonly atMs: number;
   readonly faults: (forMs: number) => Fault[];
 };
 
 /** The clients work for this long before a stall, and again before its end, when the lifetime is over. */
 const workMs = 800;
+/** A preview of this length also has the messages of rare operations. */
+const longWorkMs = 3_000;
 const instantMs = 0.001;
 
 /** The seeds of stalls are negative, so that the others keep their harsh faults. */
 export const hasStall = (seed: number): boolean => seed < 0;
 
-/** Adds three seeds with a stall for five with harsh faults. `offset` is that of private seeds. */
-export function addStallSeeds(seeds: readonly number[], offset: number): number[] {
-  const countUpTo = (place: number) => Math.floor((3 * place) / 5);
-  const all = seeds.flatMap((seed, place) =>
-    countUpTo(place + 1) > countUpTo(place) ? [seed, -offset - countUpTo(place + 1)] : [seed],
-  );
-  return [...new Set(all)];
+/** The kinds of messages in a run, each once with each legal way. */
+export function listTargets(run: Run, limits: Limits): Target[] {
+  const aims = Map.groupBy(listLegalAims(run, limits), nameTarget);
+  return [...aims.keys()].sort().map((name) => {
+    const { kind, way, isFirstChoice } = aims.get(name)![0]!;
+    return { kind, way, isFirstChoice };
+  });
 }
+
+const nameTarget = ({ kind, way }: Target): string => `${kind} ${way}`;
 
 /** Null if the model or the choice of harsh faults allows no stall. */
 export function planStall(setting: StallSetting): LongStall | null {
-  const ways = listWays(setting);
-  if (ways.length === 0) return null;
-  const { seed, timesMs, preview, targets } = setting;
+  if (listWays(setting).length === 0) return null;
+  const { seed, timesMs } = setting;
   const draws = drawsOf(seed, "long stall", 0);
-  const turn = -seed - 1;
-  // Some messages are sent only when a time is over, such as those of a sweeper, or of a cache that has expired.
-  const laterMs = turn % 5 === 4 ? (pick(timesMs, draws) ?? 0) : 0;
+  const laterMs = isLate(seed) ? (pick(timesMs, draws) ?? 0) : 0;
   const earlyRests = restBetween(workMs / 2, laterMs - 100);
-  const run = preview(earlyRests, laterMs + workMs);
-  const all = listAims(run, targets).filter(({ way }) => ways.includes(way));
-  const { aim, round } =
-    laterMs > 0
-      ? chooseLateAim(all, laterMs, draws)
-      : chooseAimInTurn(all, turn - Math.floor(turn / 5), draws);
-  if (!aim || run.exception) return null;
-  const forMs = drawDuration(setting, round, draws);
+  const { target, shape } = isLate(seed) ? {} : lookUpStall(seed, setting.listTargets());
+  const aim = target ? chooseAim(target, setting, draws) : chooseLateAim(earlyRests, laterMs, setting, draws);
+  if (!aim) return null;
+  const { isLong, isQuiet } = shape ?? { isLong: false, isQuiet: draws.below(2) === 0 };
+  const forMs = drawDuration(setting, isLong, draws);
   const endMs = aim.atMs + forMs;
-  const rests = [...earlyRests.filter(({ toMs }) => toMs <= aim.atMs), ...drawRests(aim.atMs, endMs, draws)];
+  const rests = [
+    ...earlyRests.filter(({ toMs }) => toMs <= aim.atMs),
+    ...drawRests(aim.atMs, endMs, isQuiet, draws),
+  ];
   return { faults: aim.faults(forMs), rests, forMs, endMs: Math.ceil(endMs) };
 }
 
 /** A stall is the long form of a harsh fault, and is left out with it. */
 export const harshKindOfWay = { delay: "stragglers", pause: "pauses", crash: "crashes" } as const;
 
-function listWays({ model: { timing, failures }, harsh }: StallSetting): Aim["way"][] {
-  const isLegal = (way: Aim["way"]) =>
+function listWays({ model: { timing, failures }, harsh }: Limits): Way[] {
+  const isLegal = (way: Way) =>
     way === "crash" ? failures.kind === "crashRecovery" && failures.f > 0 : timing.kind === "asynchronous";
-  const ways = Object.keys(harshKindOfWay) as Aim["way"][];
+  const ways = Object.keys(harshKindOfWay) as Way[];
   return ways.filter((way) => isLegal(way) && (harsh?.includes(harshKindOfWay[way]) ?? true));
 }
 
 const pick = <Item>(items: readonly Item[], draws: Draws): Item | undefined =>
   items[draws.below(items.length)];
 
-type Choice = { readonly aim: Aim | undefined; readonly round: number };
-
-/** Each round takes every kind of message once. Every second round takes the way that reveals the most. */
-function chooseAimInTurn(aims: readonly Aim[], turn: number, draws: Draws): Choice {
-  const kinds = [...new Set(aims.map(({ kind }) => kind))].sort();
-  const round = Math.floor(turn / kinds.length);
-  const ofKind = aims.filter(({ kind }) => kind === kinds[turn % kinds.length]);
-  const wanted = ofKind.filter(({ isFirstChoice }) => isFirstChoice === (round % 2 === 0));
-  return { aim: pick(wanted, draws) ?? pick(ofKind, draws), round };
+/** If this seed sends no such message, it takes one of a kind that the schedule lacks, or else any. */
+function chooseAim(target: Target, setting: StallSetting, draws: Draws): Aim | undefined {
+  const listUntil = (untilMs: number) => listLegalAims(setting.preview([], untilMs), setting);
+  const isWanted = (aim: Aim) => nameTarget(aim) === nameTarget(target);
+  const early = listUntil(workMs).filter(isWanted);
+  if (early.length > 0) return pick(early, draws);
+  const all = listUntil(longWorkMs);
+  const known = new Set(setting.listTargets().map(nameTarget));
+  const unknown = all.filter((aim) => !known.has(nameTarget(aim)));
+  return pick(all.filter(isWanted), draws) ?? pick(unknown, draws) ?? pick(all, draws);
 }
 
-/** Prefers the kinds of messages that are new after this time. */
-function chooseLateAim(aims: readonly Aim[], laterMs: number, draws: Draws): Choice {
+/** Prefers the kinds of messages that are new after this time, such as those of a cache that has expired. */
+function chooseLateAim(
+  rests: readonly Rest[],
+  laterMs: number,
+  setting: StallSetting,
+  draws: Draws,
+): Aim | undefined {
+  const aims = listLegalAims(setting.preview(rests, laterMs + workMs), setting);
   const earlyKinds = new Set(aims.filter(({ atMs }) => atMs < laterMs).map(({ kind }) => kind));
   const late = aims.filter(({ atMs }) => atMs >= laterMs);
   const fresh = late.filter(({ kind }) => !earlyKinds.has(kind));
-  return { aim: pick(fresh, draws) ?? pick(late, draws), round: 1 };
+  return pick(fresh, draws) ?? pick(late, draws);
 }
 
-/** The first round outlasts the longest time. A lifetime may end only when a sweeper next runs, so some stalls outlast two times. */
+/** A lifetime may end only when a sweeper next runs, so a long stall outlasts any two times in a row. */
 function drawDuration(
   { timesMs, longestMs, model: { timing } }: StallSetting,
-  round: number,
+  isLong: boolean,
   draws: Draws,
 ): number {
   const longestTimeMs = timesMs.at(-1) ?? 60_000;
   const someTimeMs = pick(timesMs, draws) ?? 1_000;
-  const long = [longestTimeMs, longestTimeMs + someTimeMs];
-  const outlastedMs = pick(round === 0 ? long : [...long, someTimeMs, someTimeMs, longestMs], draws)!;
+  const outlastedMs = isLong
+    ? 2 * longestTimeMs
+    : pick([someTimeMs, someTimeMs, longestTimeMs, longestMs], draws)!;
   const fairMs = timing.kind === "asynchronous" ? timing.fairMs : Infinity;
   return Math.min(Math.ceil(outlastedMs) + workMs + 200, longestMs, fairMs);
 }
 
-/** In half of the stalls, no retry comes until the time is over. In the others, the clients also work at first and in between. */
-function drawRests(startMs: number, endMs: number, draws: Draws): Rest[] {
+/** In a quiet stall, no retry comes until the time is over. In the others, the clients also work at first and in between. */
+function drawRests(startMs: number, endMs: number, isQuiet: boolean, draws: Draws): Rest[] {
   const lastMs = Math.floor(endMs - workMs);
-  if (draws.below(2) === 0) return restBetween(startMs, lastMs);
+  if (isQuiet) return restBetween(startMs, lastMs);
   const middleMs = Math.floor(startMs + draws.share() * (lastMs - startMs));
   return [...restBetween(startMs + 250, middleMs), ...restBetween(middleMs + 250, lastMs)];
 }
@@ -140,7 +152,11 @@ function drawRests(startMs: number, endMs: number, draws: Draws): Rest[] {
 export const restBetween = (fromMs: number, toMs: number): Rest[] =>
   fromMs < toMs ? [{ fromMs, toMs }] : [];
 
-/** A message is late, its receiver pauses before it can act on it, or its sender crashes before it gets an answer. */
+function listLegalAims(run: Run, limits: Limits): Aim[] {
+  const ways = listWays(limits);
+  return run.exception ? [] : listAims(run, limits.nodes).filter(({ way }) => ways.includes(way));
+}
+
 function listAims(run: Run, targets: readonly NodeId[]): Aim[] {
   const aims = listMessages(run).flatMap(({ from, to, nth, type, kind, sentAt, arrivesAt }) => {
     const sentMs = sentAt / 1000;

@@ -12,6 +12,7 @@ import type {
 import type { Failure } from "../finding.ts";
 import type { SeedChoice } from "../seed-choice.ts";
 import type { Invariant } from "./invariants.ts";
+import type { Target } from "./stall-schedule.ts";
 
 /** How a service is run and judged. A scenario can replace each field, and adds its invariants and advice to the common ones. */
 export type ServiceSetting<State> = {
@@ -131,6 +132,8 @@ export type FullScenario = Scenario<unknown> & {
   readonly writtenTimesMs?: readonly number[];
   /** These times and the timers, in ascending order. */
   readonly listTimes?: () => readonly number[];
+  /** What the stalls aim at. */
+  readonly listStallTargets?: () => readonly Target[];
   readonly longestStallMs?: number;
   readonly hasStalls?: boolean;
 };

@@ -9,6 +9,7 @@ import type { FullScenario } from "./options.ts";
 import { withoutExpectedRefusals } from "./refusals.ts";
 import { stallAdvice } from "./stall-advice.ts";
 import { type Stall, standstillIn } from "./standstill.ts";
+import { describeEndlessCalls, describeTimes } from "./time-clues.ts";
 import type { Trial } from "./trial.ts";
 
 /** A period in which a client had no success. It begins with an invocation, and its end is in microseconds. */
@@ -39,7 +40,12 @@ export function stallIn(
   const says = `No progress: ${client} asks for ${operationWords(operation)} at ${ms(at)}, and at ${ms(deadlineOf(wait))} it ${outcome}.${calm}`;
   const stall = { client, since: Math.max(at, 1000 * calmAtMs), at: deadlineOf(wait) };
   const clues = run.options.trace
-    ? [...inTransit(run, stall), ...standstillIn(run, stall, { supplied: scenario.supplied })]
+    ? [
+        ...describeEndlessCalls(run, stall, scenario),
+        ...inTransit(run, stall),
+        ...standstillIn(run, stall, { supplied: scenario.supplied }),
+        ...describeTimes(scenario, recoverMs),
+      ]
     : [];
   const waited = `${Math.round((stall.at - at) / 1000)} ms later`;
   const told = {

@@ -10,12 +10,12 @@ import { ScenarioCoverage } from "./coverage.ts";
 import { playTrial, withoutDeadlines } from "./deadlines.ts";
 import { checkInvariant, monitorOf } from "./invariants.ts";
 import { withLongRecovery } from "./long-recovery.ts";
-import { addStallSeeds } from "./long-stall.ts";
 import type { FullScenario } from "./options.ts";
 import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./problem.ts";
 import { impurityIn } from "./purity.ts";
 import { smallest } from "./smallest.ts";
-import { runProbes, type Trial, trialOf, withAddedFaults } from "./trial.ts";
+import { addStallSeeds, type Target } from "./stall-schedule.ts";
+import { findStallTargets, runProbes, type Trial, trialOf, withAddedFaults } from "./trial.ts";
 
 /** Tries the seeds of a scenario until one fails. */
 export function runScenario(
@@ -31,7 +31,10 @@ export function runScenario(
   const origin = originOfScenario(protocol, rules);
   const offset = meter?.seedOffset?.() ?? 0;
   const usualSeeds = seedsOf(scenario.id, scenario.seeds, choice, meter?.failingSeeds?.() ?? [], offset);
-  const seeds = scenario.hasStalls ? addStallSeeds(usualSeeds, offset) : usualSeeds;
+  const seeds =
+    scenario.hasStalls && choice.seed === undefined
+      ? addStallSeeds(usualSeeds, offset, scenario.listStallTargets!())
+      : usualSeeds;
   const coverage = new ScenarioCoverage(given, scenario);
   const allowance = fullAllowance();
   for (const [done, seed] of seeds.entries()) {
@@ -105,16 +108,19 @@ function failureOf(
   );
 }
 
-/** Adds the times of async code. They are found when a seed first needs them. */
+/** Adds the times of async code, and the targets of its stalls. They are found when a seed first needs them. */
 function withTimes(scenario: FullScenario, protocol: AnyProtocol): FullScenario {
   const { writtenTimesMs, longestStallMs = 0 } = scenario;
   if (!writtenTimesMs) return scenario;
   const mostMs = Math.max(longestStallMs, usualLongestStallMs);
   const probe = () => runProbes(scenario, player(protocol));
+  const findTargets = () => findStallTargets(scenario, player(protocol));
+  let targets: Target[] | undefined;
   let timesMs: number[] | undefined;
   return {
     ...scenario,
     listTimes: () => (timesMs ??= listCodeTimes(writtenTimesMs, capturePrints(probe).value, mostMs)),
+    listStallTargets: () => (targets ??= capturePrints(findTargets).value),
   };
 }
 

@@ -15,8 +15,9 @@ import {
 } from "@lightcone/simulation";
 import { checkedOptions, nameNodes, type Rest } from "@lightcone/simulation/parts";
 import { crashAfterMessage } from "./crash-after-messages.ts";
-import { hasStall, planStall } from "./long-stall.ts";
+import { hasStall, listTargets, planStall } from "./long-stall.ts";
 import type { FullScenario, Variation } from "./options.ts";
+import type { Target } from "./stall-schedule.ts";
 import { standardClients } from "./standard-clients.ts";
 
 /** One seed of a scenario. */
@@ -32,9 +33,12 @@ export type Trial = {
   readonly stallMs?: number;
   /** Whether its limit of events only saves time, so that reaching it is no failure. */
   readonly mayBeCut?: boolean;
+  /** Whether only the code's own timeouts end a call that gets no answer. */
+  readonly lacksFetchLimit?: boolean;
 };
 
 const usualCalmAtMs = 3_000;
+export const usualRecoverMs = 2_000;
 
 /** The default model of `testService` for this number of nodes. Nothing fails by chance, but all harsh faults are allowed. */
 export const serviceModel = (nodes: number): SystemModel =>
@@ -79,8 +83,9 @@ function stalledTrial(
     ...(scenario.harsh && { harsh: scenario.harsh }),
     seed,
     model: options.model,
-    targets: scenario.targets ?? nameNodes(options.nodes, "testService"),
+    nodes: scenario.targets ?? nameNodes(options.nodes, "testService"),
     timesMs: scenario.listTimes!(),
+    listTargets: scenario.listStallTargets!,
     longestMs: scenario.longestStallMs!,
     preview: (rests, timeMs) =>
       simulate({
@@ -96,6 +101,28 @@ function stalledTrial(
   const stalled = { ...calm, options: { ...options, model, faults: stall.faults }, calmAtMs };
   const trial = lastingUntil(withRests(stalled, stall.rests), calmAtMs + 1.25 * recoverMs);
   return { ...trial, stallMs: stall.forMs, mayBeCut: true };
+}
+
+/** The kinds of messages in a run without harsh faults, each with the ways in which it can stall. */
+export function findStallTargets(
+  scenario: FullScenario,
+  simulate: (options: SimulateOptions) => Run,
+): Target[] {
+  const { options } = trialOf(
+    { ...scenario, hasStalls: false, crashAfterMessages: false, harsh: [] },
+    1,
+    simulate,
+  );
+  const run = simulate({
+    ...options,
+    trace: true,
+    until: { timeMs: usualCalmAtMs, events: eventsOfPreview },
+  });
+  return listTargets(run, {
+    ...(scenario.harsh && { harsh: scenario.harsh }),
+    model: options.model,
+    nodes: scenario.targets ?? run.nodes,
+  });
 }
 
 /** The same trial, in which the clients also rest in these later periods. */
@@ -138,7 +165,7 @@ function varied(
   seed: number,
   { calmAtMs: ownCalmAtMs, ...changes }: Variation,
 ): Trial {
-  const { nodes: usualNodes = 3, harsh: kinds, targets, recoverMs = 2_000 } = scenario;
+  const { nodes: usualNodes = 3, harsh: kinds, targets, recoverMs = usualRecoverMs } = scenario;
   const nodes = nameNodes(
     changes.nodes ?? (typeof usualNodes === "function" ? usualNodes(seed) : usualNodes),
     "testService",

@@ -54,7 +54,7 @@ function timesOf({ current: { options } }: Search): number[] {
   return [...times].sort((a, b) => a - b);
 }
 
-function withTimes(options: SimulateOptions, change: (atMs: number) => number): SimulateOptions {
+export function withTimes(options: SimulateOptions, change: (atMs: number) => number): SimulateOptions {
   const { faults = [], workload } = options;
   return {
     ...options,

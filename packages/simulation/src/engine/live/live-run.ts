@@ -5,7 +5,7 @@ import { type Surroundings, resumedAtIn } from "../../protocol/live.ts";
 import type { NodeView } from "../../protocol/property-types.ts";
 import type { NodeId } from "../../protocol/protocol.ts";
 import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/facts-and-errors.ts";
-import type { HandlerError } from "../../trace/trace.ts";
+import type { HandlerError, OpenCall } from "../../trace/trace.ts";
 import type { RunWarning } from "../../views/appearance.ts";
 import { runningWorld } from "../printing.ts";
 import type { World } from "../world.ts";
@@ -138,6 +138,15 @@ export class LiveRun {
   tell(deed: string): void {
     const { trace, step } = this.#world;
     trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
+  }
+
+  /** Notes a call until the returned function is called. Null if the run has no trace. @internal */
+  noteOpenCall(call: OpenCall): (() => void) | null {
+    const { trace, step } = this.#world;
+    if (!trace) return null;
+    const noted = { ...call, event: step.event };
+    trace.openCalls.add(noted);
+    return () => trace.openCalls.delete(noted);
   }
 
   /** Notes that a program has drawn a random number. */
