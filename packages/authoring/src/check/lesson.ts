@@ -14,6 +14,7 @@ import { runLesson, type LessonRun, type Outputs } from "./run-lesson.ts";
 import type { CheckContext, OpenContext } from "../cells/context.ts";
 import { judgedDrift, readJudged, writeJudged } from "../recordings/exercise-recording.ts";
 import type { JudgedExercise } from "../exercises/judge-exercises.ts";
+import { mayLeakAnswers } from "../exercises/published-answers.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
 import { type Scene, scenesIn } from "../games/ask-with-answer.ts";
@@ -66,7 +67,9 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   const references = readablePart(await reader.references());
   if (!lesson || !course || !references) return { problems: readingProblems(loaded) };
   const named = await textProblems(context, entry, { lesson, course, references });
-  if (isIncluded(entry.path) && isCheckedByRelease(reader.folder, context) && !named.some(isError))
+  const isChecked =
+    isIncluded(entry.path) && isCheckedByRelease(reader.folder, context) && !mayLeakAnswers(lesson);
+  if (isChecked && !named.some(isError))
     return { problems: named, passed: { ok: true, results: [], isSkipped: true } };
   const run = await runLesson(context, lesson, {
     judged: await readJudged(reader, lesson),

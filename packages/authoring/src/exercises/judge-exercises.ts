@@ -12,6 +12,7 @@ import { answerId } from "../cells/answer-id.ts";
 import { judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { isOnlyUntested, judgmentIn } from "./judgment.ts";
 import { findMissingNames } from "./missing-names.ts";
+import { findLeakedAnswers } from "./published-answers.ts";
 import { isJudgedByScene } from "./test-place.ts";
 import { untestedProblem } from "./untested-problem.ts";
 import { errorOrigin, failureAtOrigin } from "../cells/cell-problems.ts";
@@ -104,7 +105,7 @@ const EFFORT = { quick: 0.05, thorough: 4 };
 
 /**
  * Judges all answers to the exercises of a lesson. Right answers must pass, and the others must fail. Each wrong answer must fail for
- * the reason that its own feedback explains.
+ * the reason that its own feedback explains. The published code of other exercises must not pass a graded one.
  */
 export async function judgeExercises(
   lesson: LessonIR,
@@ -154,6 +155,10 @@ export async function judgeExercises(
     const isNew = ({ message }: Problem) => !inVerdicts.some((problem) => problem.message === message);
     problems.push(...findMissingNames(exercise).filter(isNew), ...inVerdicts);
     const solved = judgmentIn(solutionIn(own)!.result);
+    if (solved?.passes) {
+      const withBaseline = { ...exercise, baseline: findBaseline(exercise) };
+      problems.push(...(await findLeakedAnswers(lesson, withBaseline, options)));
+    }
     judged.push({
       id: exercise.id,
       solution: solved?.verdict ?? "",

@@ -1,5 +1,4 @@
-import type { ExerciseSource, LessonExercise } from "@lightcone/mdx";
-import { parseCell } from "@lightcone/cells";
+import { type LessonExercise, listTestedNames } from "@lightcone/mdx";
 import { valuesDefinedBy } from "../cells/starter-names.ts";
 import type { Problem } from "../course/problem.ts";
 
@@ -7,9 +6,9 @@ import type { Problem } from "../course/problem.ts";
  * Finds wrong answers that lack a value which a test takes from the solution, for example after a renaming. Such an answer
  * fails whatever its mistake is, so it does not show that the test catches that mistake.
  */
-export function findMissingNames({ id, solution, test, finalTest, wrong }: LessonExercise): Problem[] {
-  const used = [test, ...(finalTest ? [finalTest] : [])].flatMap(valuesUsedBy);
-  const needed = (valuesDefinedBy(solution) ?? []).filter((name) => used.includes(name));
+export function findMissingNames(exercise: LessonExercise): Problem[] {
+  const { id, wrong } = exercise;
+  const needed = listTestedNames(exercise);
   return wrong.flatMap((answer) => {
     const defined = valuesDefinedBy(answer);
     if (defined === null) return [];
@@ -23,10 +22,4 @@ export function findMissingNames({ id, solution, test, finalTest, wrong }: Lesso
         hint: "Use the same names as solution.ts, so that the answer fails because of its mistake.",
       }));
   });
-}
-
-function valuesUsedBy({ text }: ExerciseSource): string[] {
-  const parsed = parseCell(text);
-  const references = parsed.ok ? parsed.cell.references : [];
-  return references.filter(({ meaning }) => meaning === "value").map(({ name }) => name);
 }

@@ -64,6 +64,7 @@ export async function checkGames(
         request,
         inputs,
         hasOwnLabels: lesson.translation?.areas["scene"] !== undefined,
+        starterFile: lesson.exercises.find(({ scene }) => scene === cell)?.start.file,
       };
       const played = await playGame(game, depth, options);
       const warnings = played.trials.flatMap((trial) => trial.warnings);

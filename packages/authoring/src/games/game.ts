@@ -31,6 +31,8 @@ export type Game = GamePicture & {
   readonly inputs: readonly LessonInput[];
   /** Whether the course translates or replaces the messages of scenes. */
   readonly hasOwnLabels?: boolean;
+  /** The file of the code with which the game is played, if an exercise names its scene. */
+  readonly starterFile?: string | undefined;
 };
 
 /** The review of one run. `changed` has the inputs whose values are not the lesson's own. */

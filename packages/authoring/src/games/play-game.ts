@@ -154,11 +154,16 @@ function hasDelays({ goal, moves }: Game): boolean {
 const delayAdvice =
   ' If a delay is too short, give the reader a longer one with a button such as `{ delay: "*", forMs: 500 }`.';
 
+const adviseOnStarter = ({ starterFile }: Game): string =>
+  starterFile === undefined
+    ? ""
+    : ` The game is played with the starter, ${starterFile}. If the accident needs the code of earlier steps, remove the \`goal\`, and give the scene \`checks\` with \`scenarios\` or \`cases\`.`;
+
 const unreached = (game: Game, extent: string): Finding => ({
   at: ["goal"],
   message: "no play was found that reaches the goal",
   details: [extent, ...(game.firstCheck ? [`The first check is “${game.firstCheck.sentence}”.`] : [])],
-  hint: `If you know one, write it as \`solution\`. Otherwise correct ${game.goal?.hasChecks ? "the first check, which a win must break" : "`when` or `atEnd`"}, or allow more moves or faults.${hasDelays(game) ? delayAdvice : ""}`,
+  hint: `If you know one, write it as \`solution\`. Otherwise correct ${game.goal?.hasChecks ? "the first check, which a win must break" : "`when` or `atEnd`"}, or allow more moves or faults.${hasDelays(game) ? delayAdvice : ""}${adviseOnStarter(game)}`,
 });
 
 function earlyWin({ goal, goals, firstCheck }: Game): Finding[] {

@@ -4,7 +4,7 @@
  */
 import { rm } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/mdx";
+import { exerciseTest, listPublishedAnswers, piecesOf, type LessonIR } from "@lightcone/mdx";
 import { recordingsFolder, type CourseReader } from "@lightcone/mdx/load";
 import { libraryHash } from "../course/course-cache.ts";
 import { sha256 } from "../cache/result-cache.ts";
@@ -69,6 +69,10 @@ async function checksumOf({ course, libraryHash }: Setting, lesson: LessonIR, te
   const code = [...piecesOf(lesson), ...others];
   const { scripts = {} } = withModules({ chain: code, seed: 0, budget: 0 }, await modulesOf(course));
   const sharing = lesson.cells.filter(({ sharesData }) => sharesData).map(({ id }) => id);
+  // An assignment changes these without any change to the lesson.
+  const published = lesson.exercises.flatMap((exercise) =>
+    listPublishedAnswers(lesson, exercise).map(({ owner, role }) => [exercise.id, owner, role]),
+  );
   return sha256(
     JSON.stringify({
       packageVersions,
@@ -77,6 +81,7 @@ async function checksumOf({ course, libraryHash }: Setting, lesson: LessonIR, te
       code,
       cells: lesson.cells.map((cell) => [cell.seed, cell.budget, cell.expectThrows, cell.recordsChoices]),
       ...(sharing.length > 0 && { sharing }),
+      ...(published.length > 0 && { published }),
       options: lesson.inputs.map((input) => (input.kind === "choice" ? input.options : null)),
       tests: lesson.exercises.map(exerciseTest),
       explained: lesson.exercises.map(({ wrong }) => wrong.map(({ feedback }) => feedback !== "")),

@@ -9,6 +9,7 @@ import { isCheckedByRelease, libraryFile } from "../course/course-files.ts";
 import { formatProblem, type Problem } from "../course/problem.ts";
 import type { Runner } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
+import { mayLeakAnswers } from "../exercises/published-answers.ts";
 import { course as builtIn } from "../course/folders.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import {
@@ -45,7 +46,7 @@ export async function recordingsForSite(
       if (lesson.cells.length === 0 && lesson.exercises.length === 0 && lesson.drills === undefined) continue;
       const recorded = await recordedTexts(course, lesson);
       const isCurrent =
-        (lesson.reuse === "included" && isCheckedByRelease(course.folder, {})) ||
+        (lesson.reuse === "included" && isCheckedByRelease(course.folder, {}) && !mayLeakAnswers(lesson)) ||
         ((await matchesChecksum(setting, lesson, recorded)) && areAllIntended(lesson, recorded));
       const { texts, problems } = isCurrent
         ? { texts: recorded, problems: [] }
@@ -73,6 +74,14 @@ function areAllIntended(lesson: LessonIR, texts: RecordedTexts): boolean {
   });
 }
 
+function explainRun({ folder }: CourseReader, { reuse, slug }: LessonIR): string {
+  if (reuse !== "included")
+    return `Computing its outputs. To save this time, run \`npx --no lightcone record --lesson ${slug}\`.`;
+  return isCheckedByRelease(folder, {})
+    ? "Checking that its published code passes no graded exercise."
+    : `Computing its outputs with your ${libraryFile}.`;
+}
+
 async function computeTexts(
   { print, locate, stallSeconds, cache }: Context,
   course: CourseReader,
@@ -81,11 +90,7 @@ async function computeTexts(
 ): Promise<{ readonly texts: RecordedTexts; readonly problems: readonly Problem[] }> {
   const broken = await brokenRecordings(course, lesson);
   if (broken.length > 0) return { texts: new Map(), problems: broken };
-  print(
-    lesson.reuse === "included"
-      ? `- ${lesson.slug}  Computing its outputs with your ${libraryFile}.\n`
-      : `- ${lesson.slug}  Computing its outputs. To save this time, run \`npx --no lightcone record --lesson ${lesson.slug}\`.\n`,
-  );
+  print(`- ${lesson.slug}  ${explainRun(course, lesson)}\n`);
   const library = locate(join(course.folder, libraryFile));
   const options = { library, stallSeconds, cache, runners, modules: await modulesOf(course) };
   try {
