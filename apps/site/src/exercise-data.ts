@@ -12,6 +12,7 @@ import {
 import { listPresumedCode } from "@lightcone/cells/exercises";
 import type { ExerciseData, QuestionData } from "@lightcone/components";
 import {
+  findPreviousStep,
   type LessonExercise,
   type LessonIR,
   type LessonQuestion,
@@ -78,6 +79,7 @@ export async function exerciseData(
   const assignments = ((await course()).assignments ?? [])
     .filter(({ exercises }) => `${lesson.slug}/${id}` in exercises)
     .map((assignment) => ({ title: assignment.title, href: address(assignmentPath(assignment.id)) }));
+  const previousStep = findPreviousStep(lesson, exercise)?.id;
   return {
     id,
     title,
@@ -91,6 +93,7 @@ export async function exerciseData(
     ...(exercise.scene && { scene: exercise.scene }),
     ...(recorded?.baseline && { baseline: recorded.baseline }),
     ...(recorded?.rules && { rules: wordRules(recorded.rules, lesson) }),
+    ...(previousStep !== undefined && { previousStep }),
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],

@@ -1,6 +1,6 @@
 /**
  * An exercise whose task is higher than the window, and whose test fails, and a quiz. In a lesson named "long", the answer is
- * long, and in one named "easy", it passes.
+ * long, and in one named "easy", it passes. One whose name begins with "steps" has a second step.
  */
 import { translationFor } from "@lightcone/mdx/catalog";
 import { Exercise, Notebook, Quiz } from "../src/index.ts";
@@ -32,6 +32,8 @@ const easyExercise = {
 };
 const variants = { long: longExercise, easy: easyExercise };
 
+const nextStep = { ...exercise, id: "again", title: "Again", previousStep: "double" };
+
 const question = {
   id: "even",
   kind: "single",
@@ -58,12 +60,13 @@ showPage("twice", (slug) => (
       lesson={{
         slug,
         cells: [],
-        exercises: [variants[slug] ?? exercise],
+        exercises: slug.startsWith("steps") ? [exercise, nextStep] : [variants[slug] ?? exercise],
         questions: [question],
       }}
       urls={{ sandbox: "/sandbox.html", entryPoints: "/doors.json" }}
     >
       <Exercise id="double">{"Double a number. ".repeat(200)}</Exercise>
+      {slug.startsWith("steps") && <Exercise id="again">Double it again.</Exercise>}
       <Quiz id="even" />
     </Notebook>
   </TranslationProvider>

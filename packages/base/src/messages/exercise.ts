@@ -13,6 +13,7 @@ export const exerciseMessages = {
     lapsed:
       "The checks have changed, and the code with which you solved this exercise no longer passes. Check it to see why.",
     restore: "Restore the code that passed",
+    continueWith: "Continue with your answer to “{title}”",
     rules: "The exact rules",
     beforeLimits: "An opponent tests your code in many scenarios, within these limits:",
     beforeChecks: "Your code must always keep these checks:",

@@ -75,6 +75,8 @@ export type ExerciseData = Pick<
   readonly scene?: string;
   /** The sentences of that scene's limits and checks. */
   readonly rules?: { readonly limits: readonly RuleText[]; readonly checks: readonly string[] };
+  /** The id of the nearest earlier exercise that defines the same names. */
+  readonly previousStep?: string;
   /** The hashes of the test in other wordings. An answer that passed one of them has passed this test. */
   readonly testWordings?: readonly string[];
   /** The reference solution. For a graded exercise, it is the initial code. */

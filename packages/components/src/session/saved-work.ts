@@ -33,6 +33,8 @@ export type InputOptions = { readonly isShown?: boolean };
 export type SavedWork = StudentName & {
   /** Which of the code may run unasked. */
   readonly trust: Trust;
+  /** Resolves once the page shows the saved work, or has found that it cannot read any. */
+  readonly loaded: Promise<void>;
   /** The reader types in a cell. Saved within two seconds. */
   type(cell: string, source: string): void;
   /** The reader chooses the code of a cell. All other versions are kept but no longer shown. */
@@ -104,6 +106,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
   );
   const timer = createSaveTimer(saveAll, later);
   let hasLoaded = false;
+  const loading = Promise.withResolvers<void>();
   const answeredAt = new Map<string, number>();
   const changedInputs = new Set<string>();
   /** The reader's own values of the inputs that show another one. */
@@ -219,6 +222,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       const showsWork = hasLoaded || Object.values(store.get().cells).some(isEdited);
       onTrouble({ failed: showsWork && keeper.isRefused() ? "write" : "read", cause });
     }
+    loading.resolve();
   }
 
   function reconcileAll({ edits, answers, progress }: Work) {
@@ -252,6 +256,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
   return {
     ...createStudentName(keeper),
     trust,
+    loaded: loading.promise,
     type(cell, source) {
       if (workOf(cell) && source !== workOf(cell).source) trust.noteTyping(cell, workOf(cell), source);
       store.dispatch({ type: "edited", cell, source });

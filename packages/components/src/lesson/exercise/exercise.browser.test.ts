@@ -25,6 +25,34 @@ test("an open lesson receives one link after another, and checks none of them", 
   expect(await page.locator(".lc-result").textContent()).toBe("");
 });
 
+test("a step continues with the answer to the previous one, by keyboard on a narrow screen", async () => {
+  const { page: narrow } = await openLesson(await stage.reader(), "/?what=steps");
+  await narrow.setViewportSize({ width: 360, height: 740 });
+  const step = narrow.locator(".lc-exercise", { hasText: "Double it again." });
+  const offer = step.getByRole("button", { name: "Continue with your answer to “Twice”" });
+  const measureTask = () => step.locator(".lc-task").evaluate(({ clientHeight }) => clientHeight);
+  const height = await measureTask();
+  expect(await offer.count()).toBe(0);
+
+  const link = fragmentOf({ id: "double", source: "const double = (n) => n + n;", inputs: {} })!;
+  await narrow.evaluate((hash) => void (location.hash = hash), link);
+  await offer.press("Enter");
+  await step.locator(".lc-code", { hasText: "n + n" }).waitFor();
+  expect(await offer.and(narrow.locator(":focus")).isDisabled()).toBe(true);
+  expect(await measureTask()).toBe(height);
+  expect(await narrow.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+
+  await step.getByText("Saved").waitFor();
+  await narrow.reload();
+  await step.locator(".lc-code", { hasText: "n + n" }).waitFor();
+  expect(await offer.count()).toBe(0);
+  await step.getByRole("button", { name: "More actions for Again" }).click();
+  await narrow.getByRole("menuitem", { name: "Reset" }).click();
+  await step.locator(".lc-code", { hasText: "double(3)" }).waitFor();
+  await offer.waitFor();
+  await narrow.close();
+});
+
 test("a wide workbench shows the task, the code and the result together", async () => {
   await showNew(page);
   await page.getByRole("button", { name: "More actions for Twice" }).click();

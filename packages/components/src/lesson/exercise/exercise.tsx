@@ -18,6 +18,7 @@ import { useWorkbenchDialog } from "../cell/workbench-opener.tsx";
 import { BorrowedResult } from "../cell/borrowed-result.tsx";
 import { useScenePlace } from "./use-scene-place.ts";
 import { Answer } from "./answer.tsx";
+import { ContinueButton } from "./continue-button.tsx";
 import type { Help } from "./help.tsx";
 import { Remarks } from "./remarks.tsx";
 import { Rules } from "./rules.tsx";
@@ -83,10 +84,12 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   });
   const isBorrowing = isBeside && scenePlace !== "absent" && workbench.Dialog === null;
   const isSceneNear = isBorrowing || (scenePlace === "adjacent" && workbench.Dialog === null);
+  const previous = session.lesson.exercises?.find((one) => one.id === exercise.previousStep);
   const task = (
     <div className="lc-task" tabIndex={isBeside ? 0 : undefined} {...language}>
       {children}
       {exercise.rules && <Rules {...exercise.rules} />}
+      {previous && <ContinueButton id={id} previous={previous} />}
     </div>
   );
   const help = <LoadedHelp exercise={exercise} answer={answer} />;
