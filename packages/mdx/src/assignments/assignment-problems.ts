@@ -45,7 +45,7 @@ function adviseOtherTask(name: string, key: string, lessons: readonly LessonIR[]
     if (question)
       return (
         `It is a ${question.cell === null ? "quiz" : "prediction"}, and quizzes and predictions earn no points. ` +
-        "Only exercises, drills, and labs or their stages do. To grade a question, write it as a drill, and list it under `drills`."
+        "Only exercises, drills, and labs or their stages do. To grade a question, write it as a drill, which `npx --no lightcone new drill LESSON NAME` creates, and list it under `drills`."
       );
     if (key !== "drills" && drills.some(isNamed)) return "It is a drill, so list it under `drills`.";
     if (key !== "exercises" && exercises.some(isNamed))

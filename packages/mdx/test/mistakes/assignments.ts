@@ -30,7 +30,7 @@ export const assignments: readonly Mistake[] = [
     broken: { ...changed({ exercises: { "clocks/votes": 1 } }), ...withQuiz },
     fixed: { ...fixed, ...withQuiz },
     message:
-      "course.json:6:57 the assignment `one` has `clocks/votes`, which is not an exercise of the course — It is a quiz, and quizzes and predictions earn no points. Only exercises, drills, and labs or their stages do. To grade a question, write it as a drill, and list it under `drills`.",
+      "course.json:6:57 the assignment `one` has `clocks/votes`, which is not an exercise of the course — It is a quiz, and quizzes and predictions earn no points. Only exercises, drills, and labs or their stages do. To grade a question, write it as a drill, which `npx --no lightcone new drill LESSON NAME` creates, and list it under `drills`.",
   },
   {
     name: "an exercise among the drills",
