@@ -22,7 +22,7 @@ test(
     await writeFile(join(root, "course.json"), JSON.stringify(table));
     const course = openCourseAt(root, { cwd: root });
     const { value: lesson } = await course.lesson(textsOf((await course.course()).value)[0]);
-    const context = { course: root, print: () => {}, locate: locateCompiled };
+    const context = { course: root, print: () => {}, locate: locateCompiled, stallSeconds: 60 };
     await expect(recordingsForSite(context, [lesson], "")).rejects.toThrow(
       "this solution of `retry-by-deadline`, and it passes the graded exercise `retry-in-time`",
     );

@@ -45,7 +45,11 @@ function assign(...ids: string[]) {
 
 async function build() {
   const { value: lesson } = await openCourseAt(root, { cwd: root }).lesson(entry);
-  return recordingsForSite({ course: root, print: () => {}, locate: locateCompiled }, [lesson], "");
+  return recordingsForSite(
+    { course: root, print: () => {}, locate: locateCompiled, stallSeconds: 60 },
+    [lesson],
+    "",
+  );
 }
 
 beforeAll(async () => {
