@@ -34,8 +34,8 @@ export function forbiddenGrammars(folder) {
     .filter((name) => !allowed.has(name));
 }
 
-/** The module of an alias or of an empty grammar has no rules. @param {string} code */
-const hasRules = (code) => /patterns\\?":\[(?!\])/.test(code);
+/** The module of an alias or of an empty grammar has no rules. A compressed one may have some. @param {string} code */
+const hasRules = (code) => /patterns\\?":\[(?!\])/.test(code) || code.includes("brotliDecompressSync");
 
 /**
  * Replaces each forbidden grammar by one without rules, so its language is shown as plain code. The module stays, because the

@@ -4,6 +4,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { cp, glob, readFile, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import { compiled } from "@lightcone/site-builder/folders";
+import { compressGrammars } from "./compress-grammars.mjs";
 import { emptyForbiddenGrammars } from "./grammars.mjs";
 import { made, root } from "./places.mjs";
 import { bundleExternals, minifyChunks, shrinkNext, unneededPackages } from "./server-packages.mjs";
@@ -52,7 +53,9 @@ export async function copySite() {
   });
   await cp(compiled.files, join(made.site, "cells"), { recursive: true, filter: isUsed });
   await shrinkNext(join(made.site, "node_modules"));
-  await emptyForbiddenGrammars(join(made.site, "node_modules/@shikijs/langs/dist"));
+  const grammars = join(made.site, "node_modules/@shikijs/langs/dist");
+  await emptyForbiddenGrammars(grammars);
+  await compressGrammars(grammars);
   const server = join(made.site, relative(compiled.root, compiled.server));
   await minifyChunks(join(server, ".next/server/chunks"));
   await forgetBuilder(join(server, "server.js"));
