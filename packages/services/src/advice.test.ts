@@ -1,4 +1,5 @@
 import { counter, register } from "@lightcone/checkers";
+import { causesOf } from "@lightcone/checkers/causes";
 import { judgmentText, testService } from "@lightcone/checkers/judge";
 import { asynchronous, constant, delay, drop, links, scripted, systemModel } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
@@ -15,7 +16,9 @@ function failureOf(code, specification, scenario) {
   const judgment = testService(protocol, { ...common, model, scenarios: { scenario } });
   const text = judgmentText(judgment);
   expect(text).toMatch(specification ? "not linearizable" : "No progress");
-  return { text, advice: judgment.findings[0].account.advice ?? "" };
+  const [{ account, shows }] = judgment.findings;
+  const causes = causesOf(shows.data, account.event, account.checked?.verdict).map((cause) => cause.text);
+  return { text, causes: causes.join("\n"), advice: account.advice ?? "" };
 }
 
 /** Each operation has a client of its own, which is named after its time, and repeats it after 500 ms. */
@@ -54,12 +57,16 @@ describe("a cache in front of a database", () => {
   test.each([13, 112])(
     "that a slow read fills tells that read, and not a harmless retry of write(%i)",
     (value) => {
-      const { text } = failureOf(cache, register, {
+      const { text, causes } = failureOf(cache, register, {
         workload: asking({ 10: write(value), 700: write(112), 1000: read, 1100: write(122), 1400: read }),
         faults: [firstReplyIsLost, delay("db", "api", { nth: 4, forMs: 250 })],
       });
-      expect(text).not.toMatch(/twice|c10\b/);
+      expect(text).not.toContain("twice");
       expect(text).toMatch(
+        /c1000 → api[^]*api → db: GET \/value → 200 112, received at [^]*api → db: PUT \/value 122[^]*c1400 → api.* → ok 112/,
+      );
+      expect(causes).not.toMatch(/c10\b/);
+      expect(causes).toMatch(
         /api receives .* from c1000[^]*db receives GET[^]*api receives .*122.* from c1100[^]*api receives .*112.* from db/,
       );
     },

@@ -360,7 +360,7 @@ test("a verdict tells both calls that changed a fact, but not how a client found
   const requests = [10, 200].map((atMs) => ({ client: `c${atMs}`, atMs, at: "B", operation: order }));
   const properties = { always: { once: ([, b]) => (b.state.charges ?? 0) <= 1 } };
   const { text } = judged(code, { workload: scripted(requests, { retries: 3 }) }, properties);
-  expect(text.match(/B receives \w+/g), text).toEqual(["B receives POST", "B receives POST"]);
+  expect(text.match(/\w+ → B: \w+ \S+/g), text).toEqual(["A → B: POST /charge", "A → B: POST /charge"]);
   expect(text).not.toContain("redirectTo");
   expect(text).not.toContain("No property read");
 });

@@ -1,9 +1,9 @@
 import type { Verdict } from "@lightcone/histories";
 import { causalPast, type Execution } from "@lightcone/simulation";
 import { isIdleTimeout } from "../shrink/story/idle-timeout.ts";
-import { ms, sideWords } from "../shrink/story/words.ts";
+import { ms } from "../shrink/story/words.ts";
 import { type Change, changesOf } from "./changes.ts";
-import { eventWords } from "./event-words.ts";
+import { cutWords, eventWords } from "./event-words.ts";
 import { missedMessages } from "./missed-messages.ts";
 import { type Answer, answerAt } from "./requests.ts";
 import { isRedirectToEntry, isStoreAnswer, previousReport } from "./async-events.ts";
@@ -173,8 +173,6 @@ function notableChanges(execution: Execution, event: number): number[] {
 function latestCut({ cuts, events, nodes }: Execution, failing: number, storyBeginsAt = 0): Cause[] {
   const cut = cuts.findLast(({ since }) => since <= events[failing]!.at);
   if (!cut || (cut.until ?? Infinity) < storyBeginsAt) return [];
-  const [from, to] = [cut.from, cut.to].map((side) => sideWords(side, nodes));
-  const what = cut.both ? `separates ${from} from ${to}` : `blocks messages from ${from} to ${to}`;
-  const text = `At ${ms(cut.since)} a partition ${what}${cut.until === null ? "" : `, until ${ms(cut.until)}`}.`;
+  const text = `At ${ms(cut.since)} ${cutWords(cut, nodes)}.`;
   return [{ event: events.findIndex(({ at }) => at >= cut.since), text }];
 }

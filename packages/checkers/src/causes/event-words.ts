@@ -1,29 +1,23 @@
 import type { Execution, ExecutionEnvelope, Value } from "@lightcone/simulation";
 import { resumedAtIn } from "@lightcone/simulation/parts";
-import { firingWords, messageWords, ms, proxyWords } from "../shrink/story/words.ts";
+import { firingWords, messageWords, ms, proxyWords, sideWords } from "../shrink/story/words.ts";
 import { type Change, changesOf } from "./changes.ts";
 import { isLost } from "./missed-messages.ts";
 import { participantName } from "./participant-name.ts";
-import { isFact } from "./async-events.ts";
+import { isAtService, isFact } from "./async-events.ts";
 
 const mostChanges = 3;
 /** A message that took at least this long, in microseconds, is told with the time of its sending. */
-const late = 50_000;
+export const late = 50_000;
 
 /**
  * An event and the changes that it made, in one line. The bookkeeping of clients is left out. `missed` is a message
  * of the event that did not arrive in time.
  */
 export function eventWords(execution: Execution, event: number, missed?: ExecutionEnvelope): string {
-  const isClient = execution.events[event]!.node >= execution.nodes.length - execution.clients;
-  const all = isClient ? [] : changesOf(execution, event);
   const resumedAt = resumedAtIn(execution.states[execution.events[event]!.after]);
-  const changes = all
-    .filter((change) => resumedAt === undefined || isFact(change))
-    .sort((a, b) => rankOf(a) - rankOf(b));
-  const told = changes.slice(0, mostChanges).map(changeWords);
-  if (changes.length > mostChanges) told.push(`and ${changes.length - mostChanges} more`);
-  const changed = told.length > 0 ? `: ${told.join(", ")}` : "";
+  const changes = changesWords(execution, event);
+  const changed = changes === "" ? "" : `: ${changes}`;
   const sent = missed ? `; ${missing(execution, missed)}` : changed === "" ? sending(execution, event) : "";
   const site = ["message", "timer"].includes(execution.events[event]!.kind) ? resumedAt : null;
   const continued = site ? `, and continues at ${site}` : "";
@@ -35,6 +29,17 @@ export function eventWords(execution: Execution, event: number, missed?: Executi
     changed +
     sent
   );
+}
+
+/** The changes that an event made at a server, such as `term 1 → 2`. Those of an async service are its reports. */
+export function changesWords(execution: Execution, event: number): string {
+  const isClient = execution.events[event]!.node >= execution.nodes.length - execution.clients;
+  const changes = (isClient ? [] : changesOf(execution, event))
+    .filter((change) => !isAtService(execution, event) || isFact(change))
+    .sort((a, b) => rankOf(a) - rankOf(b));
+  const told = changes.slice(0, mostChanges).map(changeWords);
+  if (changes.length > mostChanges) told.push(`and ${changes.length - mostChanges} more`);
+  return told.join(", ");
 }
 
 /** A restart names the time of its crash, so that the crash needs no line of its own. */
@@ -51,6 +56,12 @@ function pauseLength({ events, states, faults }: Execution, event: number): stri
   if (kind !== "pause" || resumedAtIn(states[after]) === undefined) return "";
   const pause = faults?.find((fault) => fault.event === event && fault.words.includes(" pauses for "));
   return pause?.words.slice(pause.words.lastIndexOf(" for ")) ?? "";
+}
+
+export function cutWords(cut: Execution["cuts"][number], nodes: readonly string[]): string {
+  const [from, to] = [cut.from, cut.to].map((side) => sideWords(side, nodes));
+  const what = cut.both ? `separates ${from} from ${to}` : `blocks messages from ${from} to ${to}`;
+  return `a partition ${what}${cut.until === null ? "" : `, until ${ms(cut.until)}`}`;
 }
 
 /** An event without its time and its data: "B receives Vote from C". */
@@ -126,11 +137,11 @@ function changeWords({ path, before, after }: Change): string {
 const brief = (value: Value): string => shortened(spaced(JSON.stringify(value)), 44);
 
 /** JSON without quotes around simple keys, and with spaces at which a line can break. A request's path stays as it is. */
-const spaced = (json: string): string =>
+export const spaced = (json: string): string =>
   json.replaceAll(/^[A-Z]+ \/\S*|"(\w+)":|"(?:[^"\\]|\\.)*"|[,:]/g, (token, key?: string) =>
     key !== undefined ? `${key}: ` : token.length === 1 ? `${token} ` : token,
   );
 
 /** Keeps both ends, because values often grow at their end. */
-const shortened = (text: string, length: number): string =>
+export const shortened = (text: string, length: number): string =>
   text.length <= length ? text : `${text.slice(0, length / 2)}…${text.slice(1 - length / 2)}`;

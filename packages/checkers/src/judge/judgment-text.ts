@@ -1,6 +1,7 @@
 import type { Verdict } from "@lightcone/histories";
 import type { Execution } from "@lightcone/simulation";
 import { describePrints } from "@lightcone/simulation/parts";
+import { callStoryOf } from "../causes/call-story.ts";
 import { causesOf } from "../causes/causes.ts";
 import type { Finding, Judgment } from "./judgment.ts";
 
@@ -20,24 +21,23 @@ function linesOf(finding: Finding): string[] {
   if (untested) return [`? ${check} (untested)`, ...indented(remarks)];
   if (passes) return [`✓ ${check}`, ...indented(remarks.length > 0 ? [remarks.join(" ")] : [])];
   const event = account?.checked && !account.execution ? account.event : shows?.event;
-  const causes =
-    shows?.type === "execution" ? causesIn(shows.data as Execution, event, account?.checked?.verdict) : [];
+  const story =
+    shows?.type === "execution" ? storyIn(shows.data as Execution, event, account?.checked?.verdict) : [];
   const details = [
     ...(account?.checked ? [account.headline] : []),
     ...(says?.split("\n") ?? []),
     ...(account?.advice && !says?.replaceAll("\n", " ").includes(account.advice) ? [account.advice] : []),
-    ...section(
-      "Events that led to it:",
-      causes.map(({ text }) => text),
-    ),
+    ...section("Events that led to it:", story),
     ...section("Prints:", prints ? describePrints(prints).split("\n") : []),
   ];
   return [`✗ ${check}${seed === undefined ? "" : ` (seed ${seed})`}`, ...indented(details)];
 }
 
-function causesIn(execution: Execution, event: number | undefined, verdict?: Verdict) {
-  if (event !== undefined) return causesOf(execution, event - (execution.skipped ?? 0), verdict);
-  return execution.violations.length > 0 ? causesOf(execution) : [];
+function storyIn(execution: Execution, event: number | undefined, verdict?: Verdict): string[] {
+  const failing = event === undefined ? execution.violations[0]?.event : event - (execution.skipped ?? 0);
+  if (failing === undefined) return [];
+  const causes = causesOf(execution, failing, verdict);
+  return callStoryOf(execution, failing, causes) ?? causes.map(({ text }) => text);
 }
 
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);

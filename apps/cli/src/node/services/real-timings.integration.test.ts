@@ -52,7 +52,7 @@ describe("a lease", () => {
 
   it("of 10 s has a story whose stall is hardly longer, whatever other times the code has", async () => {
     const text = judgmentText(await count({ LEASE_MS: "10000", OTHER_MS: "90000" }));
-    expect(text).toMatch(/(pauses for|in transit until) (9|10|11)\d{3}\b/);
+    expect(text).toMatch(/(pauses for|received at) (9|10|11)\d{3}\b/);
   });
 
   it("that never ends makes no progress", async () => {
