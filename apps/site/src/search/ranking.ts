@@ -2,10 +2,15 @@
 import type { SearchOptions, SearchResult } from "minisearch";
 import { type Entry, pageUrl } from "./entry.ts";
 
-type Hit = { readonly entry: Entry; readonly result: SearchResult };
+export type Hit = {
+  readonly entry: Entry;
+  readonly result: Pick<SearchResult, "score" | "terms" | "queryTerms">;
+};
 
 export type Ranking = {
   readonly options: Pick<SearchOptions, "boost" | "bm25">;
+  /** The weights suit only topics, so `findSentence` scores longer questions. */
+  readonly isForTopics: boolean;
   /** Gives each score a factor that depends on the other hits. The best hits come first. */
   readonly weigh: (hits: readonly Hit[]) => (hit: Hit) => number;
 };
@@ -13,6 +18,7 @@ export type Ranking = {
 /** Titles name topics. The rarest word of a question says most about its topic, as `3f` does in "3f + 1 nodes". */
 export const courseRanking: Ranking = {
   options: { boost: { title: 4, within: 0.5, keywords: 0.5 } },
+  isForTopics: true,
   weigh(hits) {
     const counts = new Map<string, number>();
     for (const word of hits.flatMap(({ result }) => result.queryTerms))
@@ -22,8 +28,8 @@ export const courseRanking: Ranking = {
   },
 };
 
-/** Only the best sections count for their guide, so that a long guide has no advantage. */
-const countedSections = 3;
+/** Only the best sections count for their page, so that a long page has no advantage. */
+export const countedSections = 3;
 
 /**
  * A sentence has words that occur in a heading or a text by chance. So repeated words count more here, and a section gains if
@@ -31,6 +37,7 @@ const countedSections = 3;
  */
 export const guideRanking: Ranking = {
   options: { boost: { title: 0.5 }, bm25: { k: 2, b: 0.75, d: 0 } },
+  isForTopics: false,
   weigh(hits) {
     const scores = new Map<string, number[]>();
     for (const { entry, result } of hits) {

@@ -67,6 +67,16 @@ describe("the first three results", () => {
     ["double spending", "lessons/bitcoin"],
     ["truetime", "lessons/spanner"],
     ["dynamo db", "lessons/dynamodb"],
+    // symptoms in an engineer's words
+    ["select right after insert returns nothing on a replica", "lessons/replication"],
+    ["customer was charged twice after the request timed out", "lessons/remote-calls"],
+    ["service stays down after the traffic spike is over", "lessons/overload"],
+    ["two workers run the same cron job after a long GC pause", "lessons/locks-and-leases"],
+    ["old pods crash on a new field during the deploy", "lessons/rolling-upgrades"],
+    ["redis still shows the old price after the update", "lessons/caches"],
+    ["kafka consumer processes messages again after a rebalance", "lessons/logs-and-streams"],
+    ["deleted rows come back after a node was down", "lessons/cassandra"],
+    ["one partition gets all the traffic while the others are idle", "lessons/sharding"],
   ])("for “%s” include %s", (question, page) => expect(pages(question, 3).join(" ")).toMatch(page));
 });
 

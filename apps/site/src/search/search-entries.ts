@@ -1,10 +1,12 @@
 /**
  * Finds and ranks entries in the page. MiniSearch does the search, because it is small and knows beginnings of words.
  */
-import MiniSearch from "minisearch";
+import MiniSearch, { type SearchOptions } from "minisearch";
 import { stemmer } from "stemmer";
 import { type Entry, pageUrl } from "./entry.ts";
 import { courseRanking } from "./ranking.ts";
+import { findSentence, minSentenceWords } from "./sentence.ts";
+import { synonymsOf } from "./synonyms.ts";
 import { Vocabulary } from "./vocabulary.ts";
 import { topicOf, wordsOf } from "./words.ts";
 
@@ -22,7 +24,7 @@ export type Found = {
 
 export type Search = (question: string) => readonly Found[];
 
-/** A page has at most this many results, so that one lesson does not fill the list. */
+/** A page has at most this many results, so that one lesson does not fill the list. For a sentence it has one, because all its sections gain together. */
 const mostOfPage = 3;
 
 /** After the pages that a question names, definitions and lessons rank above claims and other pages. The code of cells comes last. */
@@ -32,7 +34,7 @@ const order = { term: 0, lesson: 0, guide: 0, claim: 1, page: 1, code: 2 };
 /** Each question is compared with the titles of all its hits. */
 const stemCache = new Map<string, string>();
 
-function stemsOf(text: string): string[] {
+export function stemsOf(text: string): string[] {
   return wordsOf(text).map(({ text: word }) => {
     if (!stemCache.has(word)) stemCache.set(word, stemmer(word));
     return stemCache.get(word)!;
@@ -73,23 +75,27 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
   return (question) => {
     const asked = stemsOf(question).join(" ");
     const unfinished = unfinishedWord(question);
-    const stemFor = (word: string) =>
-      formsOf(stemmer(word)).length > 1 ? stemmer(word) : vocabulary.stemFor(word, word === unfinished);
     const topic = topicOf(question);
+    const isSentence = ranking.isForTopics && isEnglish && topic.length >= minSentenceWords;
+    const isKnown = (stem: string) => formsOf(stem).length > 1 || (isSentence && synonymsOf(stem).length > 0);
+    const stemFor = (word: string) =>
+      isKnown(stemmer(word)) ? stemmer(word) : vocabulary.stemFor(word, word === unfinished);
     const stems = [...new Set(topic.map(stemFor))];
     const written = new Set(topic.map((word) => stemmer(word)));
     const prefix = unfinished && stemFor(unfinished);
-    const hits = index
-      .search(question, {
-        tokenize: () => stems,
-        processTerm: formsOf,
-        prefix: (stem) => stem === prefix,
-        boostTerm: (stem) => (stems.includes(stem) && !written.has(stem) ? correctionWeight : 1),
-        ...ranking.options,
-        boostDocument: (id) => weights[entries[id as number]!.kind] * (entries[id as number]!.weight ?? 1),
-      })
-      .map((result) => ({ entry: entries[result.id as number]!, result }));
-    const weight = ranking.weigh(hits);
+    const find = (sought: readonly string[], options: SearchOptions) =>
+      index
+        .search(question, {
+          tokenize: () => [...sought],
+          processTerm: formsOf,
+          prefix: (stem) => stem === prefix,
+          boostTerm: (stem) => (stems.includes(stem) && !written.has(stem) ? correctionWeight : 1),
+          ...options,
+          boostDocument: (id) => weights[entries[id as number]!.kind] * (entries[id as number]!.weight ?? 1),
+        })
+        .map((result) => ({ entry: entries[result.id as number]!, result }));
+    const hits = isSentence ? findSentence(stems, find) : find(stems, ranking.options);
+    const weight = isSentence ? () => 1 : ranking.weigh(hits);
     const ranked = hits
       .map(({ entry, result }) => {
         const isTitle = stemsOf(entry.title).join(" ") === asked;
@@ -120,7 +126,7 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
       if (!isNamed && missingWords > 0 && !isClose) return false;
       const page = `${entry.kind} ${pageUrl(entry)}`;
       counts.set(page, (counts.get(page) ?? 0) + 1);
-      return isNamed || counts.get(page)! <= mostOfPage;
+      return isNamed || counts.get(page)! <= (isSentence ? 1 : mostOfPage);
     });
     return [
       ...meant.map((entry) => ({ entry, stems: [], isNamed: true, missingWords: 0 })),

@@ -76,6 +76,17 @@ test("in the manual, guides come first, and lessons are still shown", () => {
   expect(found.slice(-3)).toEqual(["guide-7", "lesson-0", "lesson-1"]);
 });
 
+test("in the manual, a lesson about the question follows the best guide that has all its words", () => {
+  const course = [entry("lesson", "cap", "The theorem has a short proof.", "CAP")];
+  const guides = many("guide", "It proves the CAP theorem.");
+  expect(shown(guidesFirst, "CAP theorem", course, guides).slice(0, 3)).toEqual([
+    "guide-0",
+    "cap",
+    "guide-1",
+  ]);
+  expect(shown(guidesFirst, "CAP theorem", course, many("guide", "A theorem."))[0]).toBe("cap");
+});
+
 test("in the manual, a numbered page that the question names comes before guides", () => {
   expect(shown(guidesFirst, "week 3", [entry("page", "week", "", "Week 3: Time")])).toEqual([
     "week",

@@ -96,3 +96,26 @@ test("a corrected word counts less than a word that matches as it is written", (
   const inWords = createSearch(["log", "embed"].map((word) => entry("lesson", `/${word}/`, word, "")));
   expect(inWords("blog embed").map(({ entry }) => entry.title)).toEqual(["embed", "log"]);
 });
+
+const urlsFor = (question, entries) => createSearch(entries)(question).map(({ entry }) => entry.url);
+
+test("in a sentence, the word of a tool finds the word of the field, and is not taken for a typing mistake", () => {
+  const entries = [
+    entry("lesson", "/lessons/a/", "Keys", "A node pads the key."),
+    entry("lesson", "/lessons/b/", "Copies", "A read misses a write on another server."),
+  ];
+  expect(urlsFor("select misses insert between pods", entries)).toEqual(["/lessons/b/"]);
+  expect(urlsFor("select", entries)).toEqual([]);
+});
+
+test("a sentence finds each lesson once, and first the one that has its words in several sections", () => {
+  const entries = [
+    entry("lesson", "/lessons/a/#one", "One", "Stale price."),
+    entry("lesson", "/lessons/b/#one", "One", "Stale price."),
+    entry("lesson", "/lessons/b/#two", "Two", "Cache entries."),
+  ];
+  expect(urlsFor("cache shows stale price", entries)).toEqual([
+    expect.stringContaining("/lessons/b/"),
+    "/lessons/a/#one",
+  ]);
+});
