@@ -39,7 +39,8 @@ test("an exception is told once if a later check has a run with it", () => {
 test.each([
   [{ passes: true }, "1 of 2 checks passes"],
   [{ skipped: true }, "All checks"],
-])("a scene counts the passing checks only if all have run: %j", (second, label) => {
+  [{ untested: true }, "All checks"],
+])("a scene counts the passing checks only if all are decided: %j", (second, label) => {
   const { findings } = readJudgment({ findings: [{ says: "It sells twice." }, second] })!;
   expect(renderToString(<Score findings={findings} />).replace(/<.*?>/g, "")).toBe(label);
 });

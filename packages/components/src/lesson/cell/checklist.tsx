@@ -180,10 +180,10 @@ export function Checklist({
 /** A run may also throw after it has failed in another way, and its headline then tells that. */
 const isException = ({ reason }: Finding): boolean => reason === "throws" || reason === "mistake";
 
-/** A check that did not run might pass, so the checks are counted only if all of them ran. */
+/** A check that did not run or is untested might pass, so the checks are counted only if all of them are decided. */
 export function Score({ findings }: Pick<Judgment, "findings">) {
   const t = useMessages(verdictMessages);
-  if (findings.some(({ skipped }) => skipped)) return t.node("allChecks");
+  if (findings.some(({ skipped, untested }) => skipped || untested)) return t.node("allChecks");
   const count = findings.filter(({ passes }) => passes).length;
   // Released translations have brackets around the noun.
   return t.rich("passing", (noun) => noun, { count, total: findings.length });

@@ -2,11 +2,13 @@ import { isEnglish, type Translator, verdictMessages } from "@lightcone/base";
 import { failureWords } from "@lightcone/diagrams/failure";
 import { failingRunOf, type Finding, firstFailureOf } from "@lightcone/diagrams/findings";
 import { useEffect, useMemo } from "react";
+import { withCellNames } from "../../session/cell-name.ts";
 import type { EndedRun } from "../../session/lesson-state.ts";
 import type { Hint } from "../cell/language-help.tsx";
 import { type AdviceProps, useLanguageHints } from "./advice.tsx";
 import { feedbackFor } from "./feedback.tsx";
 import { useMessages, useTextLanguage } from "../../ui/page/language.tsx";
+import { useNamedCells } from "../../ui/page/named-cells.ts";
 import type { Phrase } from "../../session/words.ts";
 
 type Props = Omit<AdviceProps, "chain"> & {
@@ -35,12 +37,20 @@ export function SpokenVerdict({
   useEffect(() => void spoken.add(run), [run]);
   const [hint] = useLanguageHints(id, run.chain).hints;
   const language = useTextLanguage();
+  const cells = useNamedCells(id);
+  const withNames = (phrase: Phrase): Phrase => ({
+    ...phrase,
+    text: withCellNames(phrase.text, cells, id)
+      .map(({ text }) => text)
+      .join(""),
+  });
+  const say = (phrases: readonly Phrase[]) => inOneNode(phrases.map(withNames));
   if (!isNews) return null;
-  if (slip !== undefined) return inOneNode([{ text: `Line ${slip.line}: ${slip.message}` }]);
-  if (judgment?.passes || run.result.error?.kind === "stopped") return inOneNode([headline]);
+  if (slip !== undefined) return say([{ text: `Line ${slip.line}: ${slip.message}` }]);
+  if (judgment?.passes || run.result.error?.kind === "stopped") return say([headline]);
   const failure = judgment && firstFailureOf(judgment);
   const feedback = judgment && !hint && !hasCaughtName ? feedbackFor(judgment, wrong) : null;
-  return inOneNode([
+  return say([
     headline,
     ...(failure ? phrasesOf(failure, hasAdvice, t) : []),
     { text: hint ? `Line ${hint.line}: ${hint.message}` : "" },

@@ -183,3 +183,11 @@ test("feedback that quotes code reaches only an answer with that code", async ()
   expect(textOf(await verdictOn(result, "const pay = () => 2 - 7;"))).toContain("Do not subtract.");
   expect(textOf(await verdictOn(result))).not.toContain("Do not subtract.");
 });
+
+test("neither the page nor a screen reader calls an emptied answer by its id", async () => {
+  const detail = { code: "undefined-name", name: "pay" } as const;
+  const result = failure(toTestId("pay"), { kind: "name", message: "pay is not defined.", detail });
+  const text = textOf(await verdictOn(result, ""));
+  expect(text.match(/The lesson defines it in this cell/g)).toHaveLength(2);
+  expect(text).not.toContain("“pay”");
+});
