@@ -62,8 +62,10 @@ export function reportFigure(
   const isDetail = (part: Child) => typeof part === "object" && part?.attributes["class"] === "lc-more";
   const [reason = "", ...others] = firstOf(words.details);
   const stop = /^\p{Ll}/u.test(reason) ? ":" : ".";
+  const place = "line" in report && report.line !== null ? `Line ${report.line}: ` : "";
+  const verdict = place + reportGist(report).replace(/[.:]?$/, stop);
   return {
-    finding: { tone: tones[words.mark], verdict: reportGist(report).replace(/[.:]?$/, stop), reason },
+    finding: { tone: tones[words.mark], verdict, reason },
     picture: html(
       "div",
       "lc-report",

@@ -23,6 +23,17 @@ test("a figure tells the conflict and the allowed answer", () => {
   expect(finding.reason).toContain("read the older value 0. Only 1 was allowed.");
 });
 
+test("a figure names the line at which a file cannot be read", () => {
+  const unreadable = {
+    kind: "unreadable",
+    file: "a.csv",
+    reason: "the operation ends before it starts",
+  } as const;
+  const verdictAt = (line: number | null) => reportFigure({ ...unreadable, line }).finding.verdict;
+  expect(verdictAt(3)).toBe("Line 3: The operation ends before it starts.");
+  expect(verdictAt(null)).toBe("The operation ends before it starts.");
+});
+
 test("operations that never return cannot push the violation out of the window", () => {
   const lost = Array.from({ length: 30 }, (_, i) => operation(i + 2, "cas", `[${i + 100} 7]`, "info")).flat();
   const { history, linearizability } = checked([...lost, staleAfter(20)].join("\n"));

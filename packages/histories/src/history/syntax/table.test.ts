@@ -62,7 +62,7 @@ describe("H10 a short row", () => {
       kind: "unreadable",
       line,
       reason: expect.stringMatching(
-        `line ${line} has 4 of 5 cells.*${header.replaceAll(",", ", ")}.*only unknown`,
+        `the row has 4 of 5 cells.*${header.replaceAll(",", ", ")}.*only unknown`,
       ),
     });
   });

@@ -89,7 +89,7 @@ export function tableRows(text: string, { separator, header }: Layout, listener:
     if (cells.length < width) {
       const fix = `write a cell for each column (${names.slice(0, width).map(shortened).join(", ")}), and leave only unknown values empty`;
       const advice = end > text.length ? `copy the file again if it is cut off, or ${fix}` : fix;
-      throw new Unreadable(line, `line ${line} has ${cells.length} of ${width} cells: ${advice}`);
+      throw new Unreadable(line, `the row has ${cells.length} of ${width} cells: ${advice}`);
     }
     const extra = cells.slice(names.length).find((cell) => cell !== "");
     if (extra !== undefined)
