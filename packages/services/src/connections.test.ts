@@ -113,7 +113,7 @@ test("the caption of a timer names no line, which could be in folded code", () =
   const waiting = `return { A({ report }) { setTimeout(() => report({ isDone: true }), 5) } }`;
   const execution = executionOf(runOf(waiting));
   expect(execution.events.flatMap((_, event) => timerDeedOf(execution, event) ?? [])).toEqual([
-    "finished waiting",
+    "went on after 5 ms",
   ]);
 });
 

@@ -1,8 +1,8 @@
 /** An event in the short phrases of Inspect's rows. `sentence.ts` says all of it at once. */
-import type { Execution, ExecutionEvent } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
 import { messageAt, nodeName } from "./message.ts";
 import { changeWords, sentence } from "./sentence.ts";
-import { broken, cause, timersSet } from "./step-words.ts";
+import { broken, describeCause, timersSet } from "./step-words.ts";
 import { readable } from "./visible.ts";
 
 type EventDetails = {
@@ -23,16 +23,17 @@ export function describeEvent(execution: Execution, event: number): EventDetails
   const isClient = step.node >= execution.nodes.length - execution.clients;
   const hasChanges = !isClient && step.before !== null && step.kind !== "crash";
   return {
-    action: `${nodeName(execution, step.node)} ${actionOf(execution, step, isClient)}`,
+    action: `${nodeName(execution, step.node)} ${actionOf(execution, event, isClient)}`,
     changes: hasChanges ? changeWords(execution, event, MAX_CHANGES) : [],
     timers: timersSet(execution, event),
     violations: broken(execution, event),
   };
 }
 
-function actionOf(execution: Execution, step: ExecutionEvent, isClient: boolean): string {
+function actionOf(execution: Execution, event: number, isClient: boolean): string {
+  const step = execution.events[event]!;
   if (step.envelope !== undefined) return "received";
-  if (!isClient || step.timer === undefined) return cause(execution, step);
+  if (!isClient || step.timer === undefined) return describeCause(execution, event);
   // The simulator has named these timers, so the names mean nothing to a reader.
   return step.timer.startsWith("patience ") ? "timed out" : "acted";
 }

@@ -4,7 +4,7 @@ import { duration } from "./duration.ts";
 import { inspect } from "./inspect.ts";
 import { nodeName } from "./message.ts";
 import { stateChange } from "./state-change.ts";
-import { broken, cause, sends, timersSet } from "./step-words.ts";
+import { broken, describeCause, isOfService, sends, timersSet } from "./step-words.ts";
 
 /**
  * An event in words, for screen readers and the inspector: "At 153 ms, node B received Ack from A (sent at 100 ms, 53
@@ -15,7 +15,11 @@ export function sentence(execution: Execution, event: number): string {
   if (step === undefined) return "";
   if (event < (execution.carried ?? 0))
     return `The picture begins at ${duration(step.at)}. It leaves out the earlier events of node ${nodeName(execution, step.node)}.`;
-  const actions = [cause(execution, step), ...sends(execution, event), ...timersSet(execution, event)];
+  const actions = [
+    describeCause(execution, event),
+    ...sends(execution, event),
+    ...timersSet(execution, event),
+  ];
   const what = `At ${duration(step.at)}, node ${nodeName(execution, step.node)} ${listed(actions)}.`;
   const violations = broken(execution, event).map((property) => `Violation: “${property}” is false.`);
   return [what, stateText(execution, event), ...violations].filter((part) => part !== "").join(" ");
@@ -34,7 +38,8 @@ function stateText(execution: Execution, event: number): string {
 
 /** The fields that an event has changed: "acks from 0 to 1". */
 export function changeWords(execution: Execution, event: number, limit: number): string[] {
-  const changes = stateChange(execution, event);
+  const isLine = (field: string) => field === "resumedAt" && isOfService(execution, event);
+  const changes = stateChange(execution, event).filter(({ field }) => !isLine(field));
   const shown = changes.slice(0, limit).map(({ field, before, after }) => {
     if (before === null) return `${field} is now ${after}`;
     return after === null ? `${field} was removed` : `${field} from ${before} to ${after}`;

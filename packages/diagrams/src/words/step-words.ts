@@ -1,6 +1,6 @@
 import { listed } from "@lightcone/base";
 import type { Execution, ExecutionEvent, Fate } from "@lightcone/simulation";
-import { linksOf } from "@lightcone/simulation/parts";
+import { linksOf, resumedAtIn, timerDeedOf } from "@lightcone/simulation/parts";
 import { duration } from "./duration.ts";
 import { messageAt, nodeName } from "./message.ts";
 import { brief } from "./visible.ts";
@@ -33,6 +33,13 @@ export function cause(execution: Execution, { kind, at, timer, setBy, envelope }
   }
 }
 
+/** The same for readers. The name of a service's timer is a line, which may be in code that they cannot see. */
+export const describeCause = (execution: Execution, event: number): string =>
+  timerDeedOf(execution, event) ?? cause(execution, execution.events[event]!);
+
+export const isOfService = ({ events, states }: Execution, event: number): boolean =>
+  resumedAtIn(states[events[event]!.after]) !== undefined;
+
 /** The messages that a step sent, with equal ones combined: "sent RequestVote(term: 1) to B and C (lost)". */
 export function sends(execution: Execution, event: number): string[] {
   const receivers = new Map<number, string[]>();
@@ -58,9 +65,9 @@ const undelivered: Readonly<Record<Fate, string>> = {
 export function timersSet(execution: Execution, event: number): string[] {
   return (linksOf(execution).timers[event] ?? []).flatMap((index) => {
     const timer = execution.timers[index];
-    return timer === undefined
-      ? []
-      : [`set its timer ${timerName(timer.name)} to fire at ${duration(timer.dueAt)}`];
+    if (timer === undefined) return [];
+    const name = isOfService(execution, event) ? "a timer" : `its timer ${timerName(timer.name)}`;
+    return [`set ${name} to fire at ${duration(timer.dueAt)}`];
   });
 }
 

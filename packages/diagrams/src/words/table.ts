@@ -2,7 +2,7 @@ import type { Execution } from "@lightcone/simulation";
 import { trimmed } from "./duration.ts";
 import { nodeName } from "./message.ts";
 import { stateChange } from "./state-change.ts";
-import { broken, cause, sends, timersSet } from "./step-words.ts";
+import { broken, describeCause, sends, timersSet } from "./step-words.ts";
 
 /** An execution as a table with one row per event, for readers who prefer or need text. */
 export type Table = {
@@ -24,7 +24,7 @@ export function table(
         cells: [
           trimmed(step.at / 1_000, 3),
           nodeName(execution, step.node),
-          cause(execution, step),
+          describeCause(execution, event),
           [...sends(execution, event), ...timersSet(execution, event)].join("; "),
           [
             ...changesText(execution, event),

@@ -25,7 +25,7 @@ export function hiddenTimerText(name: string): string | null {
 
 /** The caption of a service's timer, in the past tense and without the node. Null for any other event. */
 export function timerDeedOf(execution: Execution, event: number): string | null {
-  const { timer, after } = execution.events[event]!;
+  const { timer, after, at, setBy } = execution.events[event]!;
   if (timer === undefined || resumedAtIn(execution.states[after]) === undefined) return null;
   const deed = execution.appearance?.deeds?.find((each) => each.event === event);
   if (deed) return deed.text;
@@ -34,7 +34,9 @@ export function timerDeedOf(execution: Execution, event: number): string | null 
   if (timer.startsWith("store")) return "heard from its store";
   if (isIdleTimer(execution, event)) return "did nothing visible";
   // The timer's line may be in folded code, and a reader would look for it in their own.
-  return timer.startsWith("timeout") ? "reached its time limit" : "finished waiting";
+  if (timer.startsWith("timeout")) return "reached its time limit";
+  if (setBy === undefined || setBy < (execution.carried ?? 0)) return "went on after a wait";
+  return `went on after ${Math.round((at - execution.events[setBy]!.at) / 1_000)} ms`;
 }
 
 /** Whether an event is a timer of a service without any effect, such as the timeout of a call that has its answer. */

@@ -1,21 +1,11 @@
-import {
-  duration,
-  type Fork,
-  type Handler,
-  handlerOf,
-  type Layout,
-  lettersAt,
-  sentence,
-} from "@lightcone/diagrams/executions";
+import { duration, type Fork, type Layout, lettersAt, sentence } from "@lightcone/diagrams/executions";
 import { describeEvent, type Instant } from "@lightcone/diagrams/scene";
-import { type ReactNode, useContext, useLayoutEffect, useMemo, useRef } from "react";
+import { type ReactNode, useContext, useLayoutEffect, useRef } from "react";
 import { withFormulas } from "../../ui/page/formulas.tsx";
-import { showLine } from "../../ui/page/show-line.ts";
-import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
-import { ShownByContext } from "../context.ts";
 import { Console } from "../prints/console.tsx";
 import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
 import { MissingAssumptions, Stopped } from "./faults.tsx";
+import { HandlerLink } from "./handler-link.tsx";
 import { IconButton } from "./icon-button.tsx";
 import { MessageButton, MessageDetails } from "./message-view.tsx";
 import { stepped } from "./moment.ts";
@@ -75,7 +65,7 @@ export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo
                   <b key={property}> This violates “{property}”.</b>
                 ))}
               </p>
-              <HandlerLink handler={handlerOf(execution, event)} />
+              <HandlerLink execution={execution} event={event} />
             </div>
             <IconButton
               label="Earlier event"
@@ -129,36 +119,6 @@ const Row = ({ name, children }: { readonly name: string; readonly children: Rea
     <dd>{children}</dd>
   </div>
 );
-
-function HandlerLink({ handler }: { readonly handler: Handler | null }) {
-  const shownBy = useContext(ShownByContext);
-  const code = useLoaded(shownBy !== null, () => import("../jump.ts"));
-  const jump = useMemo(
-    () => (shownBy && isLoaded(code) ? code.jumpAmong(shownBy.cells, shownBy.cell, showLine) : null),
-    [shownBy, code],
-  );
-  if (handler === null) return null;
-  const go = jump?.(handler);
-  const name =
-    handler[0] === "await" ? (
-      <>
-        the <code>await</code> in {handler[1]}
-      </>
-    ) : (
-      <code>{handler.join(".")}</code>
-    );
-  return (
-    <p className="lc-handler">
-      {go ? (
-        <button type="button" className="lc-button" onClick={go}>
-          Show {name} in the code
-        </button>
-      ) : (
-        <>Handled by {name}</>
-      )}
-    </p>
-  );
-}
 
 /** A box that grows with its content but never shrinks, so that the tools below do not jump. */
 function useGrowingHeight() {
