@@ -21,6 +21,6 @@ export { reportTitle, reportTotals, standaloneReportPage } from "./report/report
 export { reportGist } from "./report/report-view.ts";
 export { readShownReport } from "./shown/report.ts";
 export { standaloneChecksPage } from "./report/checks-page.ts";
-export { findingsStyleSheet, findingsView } from "./report/findings-view.ts";
+export { answerErrorView, findingsStyleSheet, findingsView } from "./report/findings-view.ts";
 export { standaloneProcessesPage } from "./processes/page.ts";
 export type * from "./processes/trace.ts";

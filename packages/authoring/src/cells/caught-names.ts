@@ -1,13 +1,9 @@
-/** Words and warnings for the globals and methods whose errors async code has caught. */
+/** Warnings about the globals and methods whose errors async code has caught. */
 import { type LessonIR, lessonRunBy } from "@lightcone/mdx";
 import type { CellResult, CaughtName } from "@lightcone/cells/runtime";
 import { foldByCause, type Problem } from "../course/problem.ts";
+import { caughtNameText } from "./caught-name-text.ts";
 import { inPiece } from "./in-cell.ts";
-
-const lacks = { undefined: "does not exist here", notFunction: "is not a function here" } as const;
-
-export const caughtNameText = ({ kind, name }: Pick<CaughtName, "kind" | "name">): string =>
-  `\`${name}\` ${lacks[kind]}. This error was caught, so it is easy to miss.`;
 
 /** They are only warnings, because a lesson may catch such an error on purpose. */
 export function caughtNameWarnings(lesson: LessonIR, results: readonly CellResult[]): Problem[] {

@@ -1,14 +1,13 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
-import { formatFailure } from "@lightcone/cells/code-failure";
-import { parseTestId } from "@lightcone/cells/exercises";
 import {
-  type CellError,
+  type CaughtName,
   type CellResult,
   executeChain,
   type Host,
   type Library,
 } from "@lightcone/cells/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
+import { describeCaughtName, describeError, describeStall } from "./answer-errors.ts";
 import { webGlobals } from "./web-globals.ts";
 import type { TestRequest } from "./run-bundled.ts";
 
@@ -30,7 +29,8 @@ export async function offerJudge(load: () => Promise<Library>) {
     return (json: string, outside: Outside) => {
       const request: TestRequest = parse(json);
       let isSeeded: true | undefined;
-      const result = run(loaded.value, request, outside, () => (isSeeded = true));
+      const asked = isWhole ? request : { ...request, listsCaughtNames: true };
+      const result = run(loaded.value, asked, outside, () => (isSeeded = true));
       return isWhole ? stringify(result) : forGrading(request, result, isSeeded);
     };
   };
@@ -53,12 +53,6 @@ function shielded<Value>(call: () => Value): Value | null {
   }
 }
 
-/** The message of an error, with its line if it is in the answer. */
-function errorText(error: CellError, test: string): string {
-  const message = formatFailure("The code", error);
-  return error.line !== null && error.cell === parseTestId(test) ? `Line ${error.line}: ${message}` : message;
-}
-
 function run(
   standard: Library,
   request: TestRequest,
@@ -66,9 +60,11 @@ function run(
   onSeedOffset: () => void,
 ): CellResult {
   const onProgress: Host["onProgress"] = (_, status) => void shielded(() => outside.onProgress(status));
+  let caughtNames: readonly CaughtName[] = [];
   const loopListener: Host["loopListener"] = {
     now: () => shielded(() => outside.now()) ?? 0,
-    onLongLoop: (loop) => void shielded(() => outside.onLongLoop(loop.hint ?? "", stringify(loop))),
+    onLongLoop: (loop) =>
+      void shielded(() => outside.onLongLoop(describeStall(request, loop, caughtNames), stringify(loop))),
   };
   const scripts = Object.entries(request.scripts ?? {}).map(([name, { code }]) => [
     name,
@@ -82,17 +78,21 @@ function run(
     onProgress,
     onSeedOffset,
     loopListener,
+    onCaughtNames: (names) => (caughtNames = names),
   });
 }
 
 function forGrading(
   request: TestRequest,
-  { cell, outputs, error }: CellResult,
+  { outputs, error, caughtNames = [] }: CellResult,
   isSeeded: true | undefined,
 ): string {
   const judgment = judgmentIn({ outputs, error });
-  if (judgment === null)
-    return stringify({ error: error ? errorText(error, cell) : "the test returns no judgment.", isSeeded });
+  if (judgment === null) {
+    if (error === null) return stringify({ error: "the test returns no judgment.", isSeeded });
+    const { text, code } = describeError(request, error, caughtNames);
+    return stringify({ error: text, code: request.withEvidence && code, isSeeded });
+  }
   let room = mostEvidence;
   const findings = judgment.findings.map((finding) => {
     const { check, passes, says, skipped, untested, phrased } = finding;
@@ -104,5 +104,6 @@ function forGrading(
     return { ...plain, evidence };
   });
   const { passes, verdict, baseline } = judgment;
-  return stringify({ passes, verdict, findings, baseline, isSeeded });
+  const caught = request.withEvidence && !passes ? describeCaughtName(request, caughtNames) : undefined;
+  return stringify({ passes, verdict, findings, baseline, caught, isSeeded });
 }

@@ -172,3 +172,17 @@ test(
   },
   3_600_000,
 );
+
+test("a retry loop that catches a missing global is told its name", { tags: "deep" }, async () => {
+  const { lesson, exercise } = await findExercise(course, "remote-calls", "claim-key");
+  const answer = `async function charge(key: string) {
+  for (;;) {
+    try { return await fetch("http://cards/debits", { method: "POST", body: btoa(key) }); }
+    catch { await new Promise((resume) => setTimeout(resume, 50)); }
+  }
+}`;
+  const request = { ...judgeRequest(lesson, exercise, answer), withEvidence: true };
+  const [result] = await runContained([request], options, bundles);
+  expect(result.caught?.text ?? result.error).toContain("Line 3: `btoa` does not exist here.");
+  expect((result.caught ?? result).code).toContain("btoa(key)");
+});

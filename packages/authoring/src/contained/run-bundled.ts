@@ -30,12 +30,14 @@ const baseline = z
     longestDelayMs: z.number(),
   })
   .optional();
+/** A missing name whose error the answer has caught, with the code of its line. */
+const caught = z.object({ text: line, code: line.optional() }).optional();
 const schema = z.union([
-  z.object({ passes: z.boolean(), verdict: line, findings, baseline, isSeeded }),
-  z.object({ error: line, isSeeded }),
+  z.object({ passes: z.boolean(), verdict: line, findings, baseline, caught, isSeeded }),
+  z.object({ error: line, code: line.optional(), isSeeded }),
 ]);
 
-/** With `withEvidence`, each failed check also has its whole `Finding` as JSON, and a passed one its phrases. */
+/** With `withEvidence`, each failed check also has its whole `Finding` as JSON, a passed one its phrases, and an error its line's `code`. */
 export type TestRequest = FullRequest & { readonly withEvidence?: true };
 
 /** The judgment of a test, or the reason why there is none. */

@@ -73,6 +73,28 @@ test("an endless loop is stopped", async () => {
   ]);
 });
 
+async function resultFor(answer: string, stallSeconds = 120) {
+  const source = 'import { judge } from "lightcone/checkers/judge";\njudge({ it: () => true });';
+  const chain = [
+    { id: "pay", source: answer },
+    { id: toTestId("pay"), source },
+  ];
+  const options = { library, stallSeconds, division: { sideBySide: 1 } };
+  const [result] = await runContained(
+    [{ chain, seed: 1, budget: 100, withEvidence: true }],
+    options,
+    bundles,
+  );
+  return result;
+}
+
+test("an error quotes the line of the answer", async () => {
+  expect(await resultFor("const card = 1;\n  const key = btoa(card);")).toEqual({
+    error: expect.stringMatching(/^Line 2: .*btoa/),
+    code: "const key = btoa(card);",
+  });
+});
+
 test("the search of a scene gets an hour, and any other test five minutes", async () => {
   const program = `require("readline").createInterface({ input: process.stdin })
     .on("line", (task) => console.log(JSON.stringify({ error: JSON.parse(task).mostMs / 60_000 + " min" })));`;

@@ -1,7 +1,12 @@
 import { posix } from "node:path";
 import type { Translation } from "@lightcone/base";
 import { renderHtml } from "@lightcone/diagrams/parts";
-import { findingsStyleSheet, findingsView, standaloneChecksPage } from "@lightcone/diagrams/reports";
+import {
+  answerErrorView,
+  findingsStyleSheet,
+  findingsView,
+  standaloneChecksPage,
+} from "@lightcone/diagrams/reports";
 import { workedStyleSheet, type WorkedAnswers } from "./drills/worked-answers.ts";
 import { asReport, hiddenLines, type Part, plain, publicParts } from "./feedback.ts";
 import { isUntouched, pointsOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
@@ -58,8 +63,9 @@ function pageOf(mark: Mark, common: Common): string {
   });
 }
 
-function drawn({ text, findings, about, isReport }: Part, { worked, translation }: Common) {
+function drawn({ text, findings, error, about, isReport }: Part, { worked, translation }: Common) {
   const asText = { text, shows: null, isReport, html: about && worked.get(about) };
+  if (error) return { ...asText, text: "", html: renderHtml(answerErrorView(error.text, error.code)) };
   if (findings === undefined) return asText;
   try {
     return { text: "", shows: null, html: renderHtml(findingsView(findings, translation)) };

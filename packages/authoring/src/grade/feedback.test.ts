@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { feedbackPages } from "./feedback-pages.ts";
 import { hiddenLines, publicParts } from "./feedback.ts";
+import { inEnglish } from "./wording.ts";
 
 test("feedback has the protocol's explanation in place of the bare name of a property", () => {
   const finding = { check: "elects", passes: false, says: "“one leads” is violated." };
@@ -11,6 +13,40 @@ test("feedback has the protocol's explanation in place of the bare name of a pro
     starter: { results: [] },
   };
   expect(publicParts(judged as never, undefined)).toMatchObject([{ text: "✗ elects\n  A and B lead." }]);
+});
+
+const missing = { text: "Line 3: `btoa` does not exist here.", code: "send(btoa(card));" };
+
+test.each([
+  ["has ended the test", { error: missing.text, code: missing.code }],
+  [
+    "was caught",
+    { passes: false, findings: [{ check: "pays", passes: false, says: null }], caught: missing },
+  ],
+])("the page shows an error that %s with its code, and without backticks", (_, result) => {
+  const subject = { lesson: { slug: "shop" }, exercise: { title: "Pay", start: { text: "" } }, tasks: [] };
+  const judged = {
+    subject,
+    given: { answer: "1" },
+    results: [result],
+    counted: [result],
+    starter: { results: [] },
+  };
+  const student = {
+    owner: { label: null, name: "Ann" },
+    points: 0,
+    best: new Map([[subject, judged]]),
+    unjudged: [],
+  };
+  const common = {
+    title: "Week 1",
+    graded: { subjects: [subject], possible: 0 },
+    worked: new Map(),
+    t: inEnglish,
+  };
+  const [page] = feedbackPages([{ id: "1", name: "Ann", points: 0, student }] as never, common as never);
+  expect(page!.html).toMatch(/Line 3: <span[^>]*>btoa<\/span> does not exist.*>send\(btoa\(card\)\);</s);
+  expect(page!.html.split("</style>").at(-1)).not.toContain("`");
 });
 
 /** A test's result is written as its checks, such as "✓✗". */

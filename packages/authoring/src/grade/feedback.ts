@@ -9,10 +9,14 @@ import { doubtLines, drillSummary, tryLine } from "./drills/words.ts";
 import { countTests, passes, pointsOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
 import { inEnglish, type Wording } from "./wording.ts";
 
+type AnswerError = { readonly text: string; readonly code?: string | undefined };
+
 export type Part = {
   readonly text: string;
   /** The checks that the text reports. A page shows them in its place, as the lesson does. */
   readonly findings?: readonly Finding[];
+  /** An error that the text reports, with the line of the answer that it is about. */
+  readonly error?: AnswerError;
   /** The try of a drill that the text is about. */
   readonly about?: JudgedTry;
   /** The report of a check is always English. */
@@ -43,28 +47,32 @@ export function publicParts(judged: Judged, task: GradedTask | undefined, t = in
       ...doubtLines(tries, t).map(plain),
     ];
   return publicResults(judged, task).flatMap((result, index) => {
-    if (!("lab" in subject)) return [reportOf(result, judged), ...starterLines(judged, t).map(plain)];
+    if (!("lab" in subject)) return [...reportOf(result, judged), ...starterLines(judged, t).map(plain)];
     const { number, title } = subject.lab.stages[index]!;
     const owner = subject.tasks.find(({ stages }) => stages?.some((stage) => stage.number === number));
     if (owner === task)
       return [
         ...(task?.stages?.length === 1 ? [] : [plain(t("stage", { number, title }))]),
-        reportOf(result, judged),
+        ...reportOf(result, judged),
       ];
     return passes(result)
       ? []
-      : [plain(t("stageFirst", { number })), ...(owner ? [] : [reportOf(result, judged)])];
+      : [plain(t("stageFirst", { number })), ...(owner ? [] : reportOf(result, judged))];
   });
 }
 
-function reportOf(result: TestResult, judged: Judged): Part {
-  if ("error" in result) return asReport(plain(`✗ ${result.error}`));
+function reportOf(result: TestResult, judged: Judged): Part[] {
+  if ("error" in result) return [reportError({ text: result.error, code: result.code })];
   const failuresFirst = result.findings.toSorted((a, b) => Number(a.passes) - Number(b.passes));
-  return asReport({
+  const checks = asReport({
     text: failuresFirst.map(textOf).join("\n"),
     findings: result.findings.map((check) => aboutAnswer(readFinding(wholeFinding(check)), judged)),
   });
+  return result.caught ? [reportError(result.caught), checks] : [checks];
 }
+
+const reportError = (error: AnswerError): Part =>
+  asReport({ text: `✗ ${error.text}${error.code ? `\n  ${error.code}` : ""}`, error });
 
 type Check = Extract<TestResult, { findings: unknown }>["findings"][number];
 

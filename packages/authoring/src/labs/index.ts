@@ -1,4 +1,4 @@
-export { caughtNameText } from "../cells/caught-names.ts";
+export { caughtNameText } from "../cells/caught-name-text.ts";
 export { findLab } from "./find-lab.ts";
 export { openStageJudge, type LabAnswer, type StageResult } from "./stage-judge.ts";
 export { runTrials, trialsOf } from "./verify-lab.ts";

@@ -70,6 +70,15 @@ export function findingsView(given: readonly Finding[], translation?: Translatio
   );
 }
 
+/** An error that has ended a test or has been caught, above the code of its line. */
+export const answerErrorView = (text: string, code = ""): Markup =>
+  html(
+    "div",
+    "lc-results",
+    html("p", {}, "✗ ", ...withCode(text)),
+    code !== "" && html("p", {}, asCode(brief(code, longest))),
+  );
+
 function sceneOf(finding: Finding, { t, translation }: Language): Markup | null {
   const execution = readExecution(failingRunOf(finding));
   if (execution === null || execution.events.length === 0) return null;
