@@ -1,7 +1,10 @@
 import type { CourseTasks } from "@lightcone/components/assignment";
+import { makeOptionKeys } from "@lightcone/components/option-keys";
 import { toLabSlug, type LessonIR } from "@lightcone/mdx";
 import type { ReadCourse } from "../content.ts";
+import { questionData } from "../exercise-data.ts";
 import { formerSlugs } from "../moved.tsx";
+import { plainText } from "../review/review-data.ts";
 import { tasksIn } from "./assigned.ts";
 
 /** A receipt has neither the starters of its tasks nor their present names, and saved work needs both. */
@@ -36,5 +39,29 @@ export function courseTasks(course: ReadCourse): CourseTasks {
         assignment: assignment.id,
       })),
   );
-  return { course: course.title, code: [...exercises, ...labs], drills };
+  const titles = [
+    ...lessons.map((lesson) => ({
+      ...slugsOf(lesson),
+      title: lesson.title,
+      parts: listParts(course, lesson),
+    })),
+    ...labs.map(({ slug, id, title }) => ({ slug, formerSlugs: [], title, parts: [{ id, title: null }] })),
+  ];
+  return { course: course.title, lessons: titles, code: [...exercises, ...labs], drills };
+}
+
+function listParts(course: ReadCourse, lesson: LessonIR) {
+  const questions = lesson.questions.map((question) => ({
+    id: question.id,
+    title: plainText(question.ask, course, lesson),
+    options: {
+      texts: question.options.map(({ label }) => plainText(label, course, lesson)),
+      keys: makeOptionKeys(questionData(question, course.data, lesson).options),
+    },
+  }));
+  return [
+    ...[...lesson.cells, ...lesson.exercises].map(({ id, title }) => ({ id, title: title ?? null })),
+    ...questions,
+    ...(lesson.inputs ?? []).map(({ name, label }) => ({ id: name, title: label })),
+  ];
 }

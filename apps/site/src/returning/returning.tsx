@@ -152,14 +152,16 @@ export function StageMark({ lab, id, number }: StageProps) {
   );
 }
 
-/** The reader's progress in the whole course. */
+/** The reader's progress in the whole course, including the exercises of extras. */
 export function TotalProgress() {
   const t = useMessages(navigationMessages);
   const work = use(WorkContext);
   const lessons = use(ListContext);
   const named = (lesson: Listed, ids: readonly string[]) => ids.map((id) => `${lesson.slug} ${id}`);
   const all = (ofLabs: boolean) =>
-    lessons.flatMap((each) => (Boolean(each.isLab) === ofLabs ? named(each, each.exercises) : []));
+    lessons.flatMap((each) =>
+      Boolean(each.isLab) === ofLabs ? named(each, [...each.exercises, ...(each.extras ?? [])]) : [],
+    );
   const exercises = all(false);
   const stages = all(true);
   if (exercises.length + stages.length === 0) return null;

@@ -62,6 +62,9 @@ export function reviewAssets(course: ReadCourse): ReadonlyMap<string, Asset> {
   return made.get(course)!;
 }
 
+export const plainText = (markdown: string, { data }: ReadCourse, { translation }: LessonIR): string =>
+  paragraphsOf(mentionsAsText(markdown, data, translation)).join(" ");
+
 export async function reviewLesson(course: ReadCourse, lesson: LessonIR): Promise<ReviewLesson> {
   const asset = reviewAssets(course).get(lesson.slug);
   const questions = questionsOf(lesson).map((question) => {
@@ -70,7 +73,7 @@ export async function reviewLesson(course: ReadCourse, lesson: LessonIR): Promis
       kind: "question" as const,
       id,
       optionKeys: makeOptionKeys(questionData(question, course.data, lesson).options),
-      title: beginningOf(paragraphsOf(mentionsAsText(ask, course.data, lesson.translation)).join(" ")),
+      title: beginningOf(plainText(ask, course, lesson)),
       key: {
         kind,
         range,

@@ -19,6 +19,8 @@ export const restoreMessages = {
     },
     notebook: "One of your notebooks",
     cell: "Cell “{cell}” of “{lesson}”",
+    untitledCell: "A cell of “{lesson}”",
+    skipped: "Skipped",
     studentName: "Your name on receipts",
     answer: "Answer to “{id}” of “{lesson}”",
     input: "Value of “{input}” in “{lesson}”",

@@ -363,7 +363,8 @@ export const examples: Notes = {
       "restore.games",
       "restore.readings",
     ],
-  "Cell “server” of “quorums”": ["restore.cell"],
+  "Cell “Count the votes” of “Quorums”": ["restore.cell"],
+  "A cell of “Quorums”": ["restore.untitledCell"],
 
   // The pages around lessons
   "Your progress: 3 of 40 exercises and 1 of 9 lab stages": [

@@ -11,8 +11,9 @@ import { diff } from "../../session/saved-work/merge.ts";
 import { newId } from "../../session/saved-work/versions.ts";
 import { inverse, type Change, type Work } from "../../session/saved-work/work.ts";
 import type { Refused, WorkFile } from "../../session/saved-work/work-file.ts";
-import { additionsText, answerName, cellName } from "./import-words.ts";
-import { readImport } from "./read-import.ts";
+import type { LessonTitles } from "../../session/saved-work/work-titles.ts";
+import { additionsText, answerName, answerText, cellName } from "./import-words.ts";
+import { loadTitles, readImport } from "./read-import.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
 export type ImportFormProps = {
@@ -32,6 +33,7 @@ type Stage =
       readonly at: "planned";
       readonly plan: ImportPlan;
       readonly kept: Work;
+      readonly titles: readonly LessonTitles[];
       readonly remarks: readonly string[];
     }
   | { readonly at: "imported"; readonly isSaved: boolean; readonly undo: readonly Change[] }
@@ -88,6 +90,7 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
           ))}
           <Plan
             plan={stage.plan}
+            titles={stage.titles}
             theirs={theirs}
             onTheirs={(place, isTheirs) => {
               const others = [...theirs].filter((other) => other !== place);
@@ -129,7 +132,8 @@ async function look(
   const reading = await readImport(file, kept, t);
   if ("problems" in reading) return { at: "refused", ...reading };
   const plan = planImport(kept, await placed(reading.file), newId);
-  return { at: "planned", plan, kept, remarks: reading.remarks };
+  const titles = plan.disputes.length > 0 ? await loadTitles() : [];
+  return { at: "planned", plan, kept, titles, remarks: reading.remarks };
 }
 
 const mostProblems = 10;
@@ -154,12 +158,13 @@ function Problems({ problems, isTechnical }: Refused) {
 }
 
 type PlanProps = {
+  readonly titles: readonly LessonTitles[];
   readonly plan: ImportPlan;
   readonly theirs: ReadonlySet<number>;
   readonly onTheirs: (place: number, isTheirs: boolean) => void;
 };
 
-function Plan({ plan, theirs, onTheirs }: PlanProps) {
+function Plan({ plan, titles, theirs, onTheirs }: PlanProps) {
   const t = useMessages(restoreMessages);
   const { disputes } = plan;
   return (
@@ -170,6 +175,7 @@ function Plan({ plan, theirs, onTheirs }: PlanProps) {
         <DisputeChoice
           key={place}
           dispute={dispute}
+          titles={titles}
           isTheirs={theirs.has(place)}
           onTheirs={(isTheirs) => onTheirs(place, isTheirs)}
         />
@@ -180,41 +186,60 @@ function Plan({ plan, theirs, onTheirs }: PlanProps) {
 
 type DisputeProps = {
   readonly dispute: Dispute;
+  readonly titles: readonly LessonTitles[];
   readonly isTheirs: boolean;
   readonly onTheirs: (isTheirs: boolean) => void;
 };
 
-function DisputeChoice({ dispute, isTheirs, onTheirs }: DisputeProps) {
+export function DisputeChoice({ dispute, titles, isTheirs, onTheirs }: DisputeProps) {
   const t = useMessages(restoreMessages);
   const group = useId();
   const [title, before, after] =
     dispute.kind === "edit"
-      ? [cellName(dispute.mine, t), dispute.mine.source, dispute.theirs.source]
+      ? [cellName(dispute.mine, t, titles), dispute.mine.source, dispute.theirs.source]
       : [
-          answerName(dispute.mine, t),
+          answerName(dispute.mine, t, titles),
           JSON.stringify(dispute.mine.answer, null, 2),
           JSON.stringify(dispute.theirs.answer, null, 2),
         ];
   const lines = diff(before, after);
+  const mine = dispute.kind === "edit" ? null : answerText(dispute.mine, t, titles);
+  const theirs = dispute.kind === "edit" ? null : answerText(dispute.theirs, t, titles);
   return (
     <fieldset className="lc-conflict">
       <legend>{title}</legend>
       <p className="lc-choices">
         <label>
           <input type="radio" name={group} checked={!isTheirs} onChange={() => onTheirs(false)} />
-          {t.node("keepHere")}
+          <span>
+            {t.node("keepHere")}
+            {mine !== null && (
+              <>
+                : <b>{mine}</b>
+              </>
+            )}
+          </span>
         </label>
         <label>
           <input type="radio" name={group} checked={isTheirs} onChange={() => onTheirs(true)} />
-          {t.node("takeFile")}
+          <span>
+            {t.node("takeFile")}
+            {theirs !== null && (
+              <>
+                : <b>{theirs}</b>
+              </>
+            )}
+          </span>
         </label>
       </p>
-      <details>
-        <summary>
-          {t.node("fileDifference")} <DiffSize lines={lines} />
-        </summary>
-        <DiffView lines={lines} label={title} />
-      </details>
+      {(mine === null || theirs === null) && (
+        <details>
+          <summary>
+            {t.node("fileDifference")} <DiffSize lines={lines} />
+          </summary>
+          <DiffView lines={lines} label={title} />
+        </details>
+      )}
     </fieldset>
   );
 }

@@ -2,9 +2,11 @@
 import { inOneLanguage, type restoreMessages, type Translator } from "@lightcone/base";
 import { parseInputId } from "@lightcone/cells/inputs";
 import type { ImportPlan } from "../../session/saved-work/import-work.ts";
+import { followOptions } from "../../session/saved-work/option-keys.ts";
 import { shelfSlug } from "../../session/saved-work/shelf-slug.ts";
 import { isStudentName } from "../../session/saved-work/student-name.ts";
 import type { Answer, Version } from "../../session/saved-work/work.ts";
+import { findTitles, type LessonTitles } from "../../session/saved-work/work-titles.ts";
 
 type Words = Translator<typeof restoreMessages>;
 
@@ -20,11 +22,30 @@ function describeAdditions({ counts, newName, disputes }: ImportPlan, t: Words):
   return t(disputes.length > 0 ? "onlyVersions" : "nothingNew");
 }
 
-export const cellName = ({ lesson, cell }: Version, t: Words): string =>
-  lesson === shelfSlug ? t("notebook") : t("cell", { lesson, cell });
+type Titles = readonly LessonTitles[];
 
-export function answerName({ lesson, id }: Answer, t: Words): string {
-  if (isStudentName(lesson, id)) return t("studentName");
+export function cellName({ lesson: slug, cell }: Version, t: Words, titles: Titles = []): string {
+  if (slug === shelfSlug) return t("notebook");
+  const { lesson = slug, part } = findTitles(titles, slug, cell);
+  if (part?.title === null) return t("untitledCell", { lesson });
+  return t("cell", { lesson, cell: part?.title ?? cell });
+}
+
+export function answerName({ lesson: slug, id }: Answer, t: Words, titles: Titles = []): string {
+  if (isStudentName(slug, id)) return t("studentName");
   const input = parseInputId(id);
-  return input === null ? t("answer", { lesson, id }) : t("input", { lesson, input });
+  const { lesson = slug, part } = findTitles(titles, slug, input ?? id);
+  const title = part?.title ?? input ?? id;
+  return input === null ? t("answer", { lesson, id: title }) : t("input", { lesson, input: title });
+}
+
+/** The chosen options, or a plain value. Null if the answer has no such text. */
+export function answerText(row: Answer, t: Words, titles: Titles = []): string | null {
+  const { options } = findTitles(titles, row.lesson, row.id).part ?? {};
+  const answer = followOptions(row, options?.keys);
+  if (options && answer === "skipped") return t("skipped");
+  if (typeof answer !== "object") return String(answer);
+  if (options === undefined || !Array.isArray(answer)) return null;
+  const texts = answer.map((place) => options.texts[Number(place)]);
+  return texts.length === 0 || texts.includes(undefined) ? null : texts.join(" · ");
 }

@@ -6,6 +6,7 @@ import { workInReceipt, type CourseTasks, type ReceiptWork } from "../../session
 import { updateIds } from "../../session/saved-work/present-ids.ts";
 import type { Work } from "../../session/saved-work/work.ts";
 import { readWorkFile, type Refused } from "../../session/saved-work/work-file.ts";
+import type { LessonTitles } from "../../session/saved-work/work-titles.ts";
 import { loadJson } from "../../session/loading/files.ts";
 
 /** Far above any real export: edits of all cells, exercises and labs of our course make a few megabytes. */
@@ -30,6 +31,13 @@ export async function readImport(
   const tasks = await loadTasks().catch(() => null);
   return tasks === null ? { problems: [t("noTasks")] } : workInReceipt(receipt, tasks, kept, Date.now(), t);
 }
+
+/** An import must also work without the network. It then has no titles, and shows ids. */
+export const loadTitles = (): Promise<readonly LessonTitles[]> =>
+  loadTasks().then(
+    ({ lessons }) => lessons,
+    () => [],
+  );
 
 const textOf = async (file: Blob) => decodeUnicode(new Uint8Array(await file.arrayBuffer()));
 

@@ -7,10 +7,12 @@ import { savedTry, triesIn, tryPrefix, type DrillName } from "./tries.ts";
 import { isLive, newId } from "./versions.ts";
 import type { Answer, Version, Work } from "./work.ts";
 import type { WorkFile } from "./work-file.ts";
+import type { LessonTitles } from "./work-titles.ts";
 
-/** Everything in a course that a receipt can answer. The site publishes it as `tasks.json`. */
+/** Everything in a course that a receipt can answer, and the titles that an import shows. The site publishes it as `tasks.json`. */
 export type CourseTasks = {
   readonly course: string;
+  readonly lessons: readonly LessonTitles[];
   readonly code: readonly CodeTask[];
   readonly drills: readonly (DrillName & { readonly assignment: string; readonly title: string })[];
 };
