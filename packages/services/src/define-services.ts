@@ -17,6 +17,7 @@ import {
   type Untyped,
 } from "@lightcone/simulation/parts";
 import { labelOf, viewOf } from "./appearance.ts";
+import { createAttachments } from "./attachments.ts";
 import { connectionErrors } from "./call-errors.ts";
 import type { Answer, Call } from "./calls.ts";
 import { placeInStack } from "./compile/place-in-stack.ts";
@@ -74,8 +75,8 @@ type Node = {
   latest: object | null;
 };
 
-const starting = new WeakMap<object, Starting>();
-const nodes = new WeakMap<object, Node>();
+const starting = createAttachments<Starting>();
+const nodes = createAttachments<Node>();
 const snapshots = new WeakMap<object, Snapshot>();
 
 const { choose, redirect } = effects<never>();
@@ -161,11 +162,12 @@ export function protocolOf<Facts>(
     onRestart: begin,
     onChoice: {
       seed(state, byte: number, context) {
-        const { bytes: earlier, ...birth } = starting.get(state) ?? cannotBranch();
+        const { bytes: earlier, snapshot, isRestart } = starting.read(state) ?? cannotBranch();
         const bytes = [...earlier, byte];
-        if (bytes.length < SEED_BYTES) return drawSeed({ ...birth, bytes });
+        if (bytes.length < SEED_BYTES) return drawSeed({ bytes, snapshot, isRestart });
         const process = new Process(context, {
-          ...birth,
+          snapshot,
+          isRestart,
           run: liveRun() ?? cannotBranch(),
           service: services[nameAt(context.self)!]!,
           seed: bytes.reduce((sum, one) => sum * 256 + one),
@@ -209,7 +211,7 @@ function timerHandlers(): Untyped {
 }
 
 function snapshotOf(state: object): Snapshot {
-  const node = nodes.get(state);
+  const node = nodes.read(state);
   return node?.latest === state ? node.process.disk.snapshot : (snapshots.get(state) ?? emptySnapshot);
 }
 
@@ -238,12 +240,12 @@ export const hasRealNetwork = () =>
 
 function drawSeed(birth: Starting): AnyStep {
   const state = { waitsFor: [], resumedAt: null };
-  starting.set(state, birth);
+  starting.attach(state, birth);
   return [state, drawByte];
 }
 
 function advance(state: object, context: Context, work: (node: Node) => void): AnyStep {
-  const node = nodes.get(state);
+  const node = nodes.read(state);
   return node?.latest === state ? stepOf(node, context, () => work(node)) : cannotBranch();
 }
 
@@ -256,10 +258,8 @@ function stepOf(node: Node, context: Context, work: () => void): AnyStep {
       waitsFor: process.calls.receivers,
       resumedAt: process.resumedAt,
     };
-    // A weak map with all states of a run would slow the garbage collector down.
-    if (node.latest !== null) nodes.delete(node.latest);
     node.latest = state;
-    nodes.set(state, node);
+    nodes.attach(state, node);
     if (process.disk.snapshot !== emptySnapshot) snapshots.set(state, withoutValues(process.disk.snapshot));
     return [state, ...caused] as AnyStep;
   } catch (error) {

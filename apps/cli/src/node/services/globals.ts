@@ -77,25 +77,42 @@ function commonGlobals(): Globals {
   return common;
 }
 
-/** The global object of one node. */
-export function serviceGlobals(defineEnv: DefineEnv, isQuiet = false): Globals {
-  const global = { ...commonGlobals() };
-  return Object.assign(global, {
-    globalThis: global,
-    global,
-    self: global,
-    performance: Object.create(web.performance) as object,
-    process: processWith(defineEnv),
-    console: isQuiet ? consoles.quiet : consoles.usual,
-    Function: functionIn(global),
-  });
+type Settings = { readonly defineEnv: DefineEnv; readonly isQuiet?: boolean | undefined };
+
+/** Makes the other globals, for one node. */
+const makers = new Map<string, (global: Globals, settings: Settings) => unknown>([
+  ["globalThis", (global) => global],
+  ["global", (global) => global],
+  ["self", (global) => global],
+  ["performance", () => Object.create(web.performance)],
+  ["process", (_, { defineEnv }) => processWith(defineEnv)],
+  ["console", (_, { isQuiet }) => (isQuiet ? consoles.quiet : consoles.usual)],
+  ["Function", functionIn],
+]);
+
+/** Through these names, code reaches globals that it does not name. */
+const waysToAll = ["globalThis", "global", "self", "Function"];
+
+/** Returns the function that makes a node's global object. It leaves out what code with these free names cannot reach. */
+export function globalsFor(freeNames: ReadonlySet<string>, settings: Settings): () => Globals {
+  const reachesAll = waysToAll.some((name) => freeNames.has(name));
+  const isReached = ([name]: [string, unknown]) => reachesAll || freeNames.has(name);
+  const shared = Object.entries(commonGlobals()).filter(isReached);
+  const made = [...makers].filter(isReached);
+  // An object is fastest to copy if the copy gets no further properties.
+  const template: Globals = Object.fromEntries([...shared, ...made]);
+  return () => {
+    const global = { ...template };
+    for (const [name, make] of made) global[name] = make(global, settings);
+    return global;
+  };
 }
 
 /** Validators compile their schemas with `Function`, and older packages ask it for the global object. */
 function functionIn(global: Globals): FunctionConstructor {
   const make = (texts: readonly string[]) => {
     const source = String(Function(...texts));
-    const evaluate = evaluatorOf(`module.exports = ${source}`, {
+    const { evaluate } = evaluatorOf(`module.exports = ${source}`, {
       filename: "Function",
       siteOf: () => null,
       placeOf: () => null,
@@ -116,7 +133,8 @@ type Names = { readonly present: ReadonlySet<string>; readonly absent: ReadonlyS
 let names: Names | undefined;
 
 function findNames(): Names {
-  const global = serviceGlobals((process) => Object.assign(process, { env: {} }));
+  const defineEnv: DefineEnv = (process) => Object.assign(process, { env: {} });
+  const global = globalsFor(new Set(waysToAll), { defineEnv })();
   const absent = [...Object.getOwnPropertyNames(globalThis), ...sometimesInNode].filter(
     (name) => !(name in global),
   );
@@ -125,17 +143,21 @@ function findNames(): Names {
   return { present: new Set(Object.keys(global)), absent: new Set(absent) };
 }
 
+type Evaluator = {
+  readonly freeNames: ReadonlySet<string>;
+  readonly evaluate: (global: Globals, module: { readonly exports: unknown }) => void;
+};
+
 /** Compiles a CommonJS module, in which each free name is a property of the node's global object. */
-export function evaluatorOf(
-  source: string,
-  places: Places,
-): (global: Globals, module: { readonly exports: unknown }) => void {
+export function evaluatorOf(source: string, places: Places): Evaluator {
   const { filename, siteOf, placeOf } = places;
   const { present, absent } = (names ??= findNames());
   const doubtful: Doubtful[] = [];
+  const freeNames = new Set<string>();
   const rewriting: Rewriting = {
     declared: own,
     replace({ name, line, accesses: all }) {
+      freeNames.add(name);
       const accesses = all.filter((access) => absent.has(nameIn(access)));
       if (present.has(name) && accesses.length === 0) return `${globalName}.${name}`;
       doubtful.push({ name, line, accesses, isProbe: all[0]!.kind === "typeof", place: placeOf(line) });
@@ -149,12 +171,13 @@ export function evaluatorOf(
   });
   const watchError = errorWatcher(doubtful, places);
   // The inner function lets the module declare `module` or `exports`. In strict mode, `this` is never the real global object.
-  const evaluate = compileFunction(`(function () {"use strict";${code}\n}).call(exports)`, own, { filename });
-  return (global, module) => {
+  const run = compileFunction(`(function () {"use strict";${code}\n}).call(exports)`, own, { filename });
+  const evaluate: Evaluator["evaluate"] = (global, module) => {
     const node = running("A loaded module");
     node.platform ??= nodePlatform();
     node.onError ??= watchError;
     if (node.epochMs !== 0) node.startupMs = startupMs;
-    evaluate(module, module.exports, compiled, modules, global, checkedNames(global, doubtful));
+    run(module, module.exports, compiled, modules, global, checkedNames(global, doubtful));
   };
+  return { freeNames, evaluate };
 }

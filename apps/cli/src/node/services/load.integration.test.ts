@@ -136,6 +136,18 @@ describe("the real world is hidden", () => {
     expect(await valueOf(tests)).toEqual([false, false, false]);
   });
 
+  it("a changed global stays in its node and its run", async () => {
+    const file = project(`export default ({ report }) => {
+      report({ found: [typeof atob, process.env.MARK ?? null, performance.mine ?? null] });
+      atob = 1;
+      process.env.MARK = "1";
+      performance.mine = 1;
+    };`);
+    const app = await loadService(file);
+    const states = [lastStates({ one: app, other: app }), lastStates({ later: app })].flatMap(Object.values);
+    expect(states.map(({ found }) => found)).toEqual(Array(3).fill(["function", null, null]));
+  });
+
   it("a new global stays in its node", async () => {
     expect(await valueOf("(globalThis.visits = (globalThis.visits ?? 0) + 1)")).toBe(1);
     await expect(valueOf("(visits = 1)")).rejects.toThrow("visits is not defined");

@@ -8,7 +8,7 @@ import { writtenTimes } from "@lightcone/services/loader";
 import { Mistake } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { bundleService } from "./bundle.ts";
-import { evaluatorOf, serviceGlobals } from "./globals.ts";
+import { evaluatorOf, globalsFor } from "./globals.ts";
 import { placesIn } from "./places.ts";
 import { listWrittenTimes } from "./written-times.ts";
 import { watchVariables } from "./variables.ts";
@@ -44,12 +44,13 @@ export async function loadService(
   const path = pathOf(file);
   const bundle = await bundleService(path, env.NODE_ENV);
   const { addPlace, listOwnLines, ...places } = placesIn(bundle);
-  const evaluate = evaluatorOf(bundle.code, places);
+  const { evaluate, freeNames } = evaluatorOf(bundle.code, places);
   const { defineEnv, addAdvice } = watchVariables(env, places);
+  const makeGlobals = globalsFor(freeNames, { defineEnv, isQuiet: options.quiet });
 
   const service = (context: ServiceContext) => {
     const module = { exports: {} as Record<string, unknown> };
-    evaluate(serviceGlobals(defineEnv, options.quiet), module);
+    evaluate(makeGlobals(), module);
     const value = module.exports[exported];
     if (typeof (Object(value) as { fetch?: unknown }).fetch === "function") return value as never;
     if (typeof value === "function") return (value as Service)(context);
