@@ -20,14 +20,15 @@ const packagesOf = (root: string): Plugin => ({
 export async function bundle(workload: string, root: string, outfile: string): Promise<void> {
   const contents = `import workload from ${JSON.stringify(workload)};
     import { answer } from "./measure.ts";
-    console.log(JSON.stringify(answer(workload, process.argv.slice(2))));`;
+    console.log(JSON.stringify(await answer(workload, process.argv.slice(2))));`;
   await build({
     stdin: { contents, resolveDir: import.meta.dirname },
     outfile,
     bundle: true,
     format: "esm",
     platform: "node",
-    external: ["esbuild"], // `loadService` uses it, and it finds its own program
+    // The first finds its own program for `loadService`, and the second calls `require` for modules of Node.
+    external: ["esbuild", "@sinonjs/fake-timers"],
     loader: { ".pml": "text" },
     tsconfigRaw: {}, // the same settings for both commits
     logLevel: "silent",

@@ -24,6 +24,7 @@ export const parts: Readonly<Record<string, Part>> = {
   opponent: async (context) => (await import("./opponent/opponent.ts")).opponent(context),
   sweeps: async (context) => printGrowth(await compare("./workloads/sweeps.ts", context)),
   services: async (context) => printGrowth(await compare("./workloads/services.ts", context)),
+  retry: workload("retry"),
   tla: workload("tla"),
   spin(context) {
     const missing = missingPrograms();

@@ -7,7 +7,8 @@ export type Cost = { readonly cpuSeconds: number; readonly megabytes: number };
  * Prepares the input, and returns the function to measure. If another program does the work, that function reports the
  * program's cost, which replaces its own.
  */
-export type Contestant = () => (report: (cost: Cost) => void) => Work;
+export type Contestant = () => Measured | Promise<Measured>;
+type Measured = (report: (cost: Cost) => void) => Work | Promise<Work>;
 
 /** Cases by title. All contestants of a case must return equal work. `lightcone` also runs with the earlier commit. */
 export type Workload = Readonly<
