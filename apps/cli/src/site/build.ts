@@ -50,6 +50,7 @@ export async function build(
         recordingsForSite(contextOf(each), lessons, name),
       origin,
       compress,
+      cache: context.cache,
     };
     notices = await (list === undefined ? exportCourse(options) : exportCourses(options, list));
   } catch (error) {

@@ -1,7 +1,9 @@
+import { hash } from "node:crypto";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { brotliCompress, brotliDecompress, constants, gunzip, gzip } from "node:zlib";
+import { brotliCompress, constants, gzip } from "node:zlib";
+import { reuseOrCompute, type BuildCache } from "./build-cache.ts";
 import { inParallel } from "./in-parallel.ts";
 
 /** Fonts and pictures are already compressed, and an oEmbed file fits into one packet. */
@@ -17,62 +19,56 @@ const embedPage = /(?:^|[\\/])embed[\\/][^\\/]+[\\/][^\\/]+[\\/]index\.html$/;
 /** A copy that saves less than one packet is not worth another file. */
 const packetBytes = 1400;
 
-const encodings = [
-  {
-    ending: ".gz",
-    encode: (text: Buffer) => promisify(gzip)(text),
-    decode: (copy: Buffer) => promisify(gunzip)(copy),
-  },
-  {
-    ending: ".br",
-    encode: (text: Buffer, quality: number) =>
-      promisify(brotliCompress)(text, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }),
-    decode: (copy: Buffer) => promisify(brotliDecompress)(copy),
-  },
-];
+/** Brotli seldom saves a sixth of a gzip copy, which it would have to in a smaller one. */
+const leastGzipBytesForBrotli = 8000;
+
+/** The compressed copies of a text, by the endings of their files. */
+type Copies = { readonly ".gz"?: Buffer; readonly ".br"?: Buffer };
 
 /**
  * Writes compressed copies beside each text file of a folder, for hosts that can send them. Brotli makes a lesson half as large as
- * gzip does, because it also finds repeated drawings that are more than 32 kB apart. Existing copies are kept.
- * @param similar Folders that may have copies of the same files. Compressing the scripts takes half of a small course's build.
+ * gzip does, because it also finds repeated drawings that are more than 32 kB apart.
  */
-export async function compressFolder(folder: string, similar: readonly string[] = []): Promise<void> {
-  const files = await readdir(folder, { recursive: true });
-  const known = new Set(files);
-  const waiting = files.filter((file) => isWorthCompressing(file) && !known.has(`${file}.gz`));
+export async function compressFolder(folder: string, cache?: BuildCache): Promise<void> {
+  const files = (await readdir(folder, { recursive: true })).filter(isWorthCompressing);
+  /** The courses of a site have the same scripts. */
+  const shared = new Map<string, Promise<Copies>>();
   // Node compresses in four threads. More files at once would only need more memory.
-  await inParallel(waiting, 4, (file) =>
-    compressFile(
-      join(folder, file),
-      embedPage.test(file) ? qualities.quick : qualities.good,
-      similar.map((other) => join(other, file)),
-    ),
-  );
+  await inParallel(files, 4, async (file) => {
+    const text = await readFile(join(folder, file));
+    if (text.length <= packetBytes) return;
+    const quality = embedPage.test(file) ? qualities.quick : qualities.good;
+    const inputs = `${quality} ${hash("sha256", text)}`;
+    const copies =
+      shared.get(inputs) ??
+      reuseOrCompute(cache, { name: `copies of ${file}`, inputs }, () => compress(text, quality));
+    if (!file.endsWith(".html")) shared.set(inputs, copies);
+    await writeCopies(join(folder, file), await copies);
+  });
 }
 
-/** Writes a gzip copy of a file, and a Brotli copy if that saves more. It takes the copies of a `similar` file if they contain the same text. */
-export async function compressFile(
-  file: string,
-  quality: number,
-  similar: readonly string[] = [],
-): Promise<void> {
-  const text = await readFile(file);
-  const compressed = async ({ ending, encode, decode }: (typeof encodings)[number]) => {
-    for (const other of similar) {
-      try {
-        const copy = await readFile(other + ending);
-        if (text.equals(await decode(copy))) return copy;
-      } catch {
-        // The copy is missing or damaged.
-      }
-    }
-    return encode(text, quality);
-  };
-  let smallest = text.length;
-  for (const encoding of encodings) {
-    const copy = await compressed(encoding);
-    if (smallest - copy.length < packetBytes) return;
-    await writeFile(file + encoding.ending, copy);
-    smallest = copy.length;
-  }
+/** Writes the compressed copies of one file. */
+export async function compressFile(file: string, quality: number): Promise<void> {
+  await writeCopies(file, await compress(await readFile(file), quality));
 }
+
+async function writeCopies(file: string, copies: Copies): Promise<void> {
+  for (const [ending, copy] of Object.entries(copies)) await writeFile(file + ending, copy);
+}
+
+/** Makes a gzip copy if that saves a packet, and a Brotli copy if that saves another. */
+async function compress(text: Buffer, quality: number): Promise<Copies> {
+  const gz = await promisify(gzip)(text);
+  if (text.length - gz.length < packetBytes) return {};
+  if (gz.length < leastGzipBytesForBrotli) return { ".gz": gz };
+  const params = {
+    [constants.BROTLI_PARAM_QUALITY]: quality,
+    [constants.BROTLI_PARAM_LGWIN]: chooseWindowBits(text.length),
+  };
+  const br = await promisify(brotliCompress)(text, { params });
+  return gz.length - br.length < packetBytes ? { ".gz": gz } : { ".gz": gz, ".br": br };
+}
+
+/** Setting up Brotli's usual window of 4 MB takes longer than compressing a small text. A window holds 16 bytes less than its size. */
+const chooseWindowBits = (bytes: number) =>
+  Math.min(Math.ceil(Math.log2(bytes + 16)), constants.BROTLI_DEFAULT_WINDOW);

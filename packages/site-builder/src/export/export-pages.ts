@@ -3,25 +3,28 @@ import { dirname, join, sep } from "node:path";
 import { finishPage } from "../html/finish-page.ts";
 import type { Page } from "../offline/manifests.ts";
 import { oncePerKey } from "../once.ts";
-import { partsOf, type Renderer } from "../render/renderer.ts";
+import { partsOf, type Parts, type Renderer } from "../render/renderer.ts";
 import { headerRules } from "./headers.ts";
 import { inParallel } from "./in-parallel.ts";
 
 /** An address that does not exist. Its page becomes the 404 page, which hosts send for unknown addresses. */
-const missing = { file: "404.html", path: "/no-such-page/" };
+export const missing = { file: "404.html", path: "/no-such-page/" };
+
+export type Render = (path: string) => Promise<Buffer>;
 
 /**
  * Lists the pages and files of a course's site, and writes each of them to `out` when it is asked to. Rejects with all mistakes of the
- * course. `forOffline` changes each page that works offline.
+ * course. `forOffline` changes each page that works offline, and `withCache` spares the renderer some addresses.
  */
 export async function openPages(
   renderer: Renderer,
   out: string,
   basePath: string,
   forOffline = async ({ html }: Page) => html,
+  withCache = async (render: Render, _parts: Parts) => render,
 ) {
   const parts = await partsOf(renderer);
-  const render = async (path: string) => (await renderer.render(path)).body;
+  const render = await withCache(async (path) => (await renderer.render(path)).body, parts);
   const renderOnce = oncePerKey(render);
   const files = new Map(parts.files.map((path) => [path, () => renderOnce(path)]));
   const pages = [...parts.pages.map((path) => ({ file: `${path.slice(1)}index.html`, path })), missing];

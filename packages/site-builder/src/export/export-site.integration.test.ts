@@ -1,9 +1,7 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gunzipSync, gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { compressFolder } from "./compress.ts";
 import { isExport, replaceSite } from "./site-folder.ts";
 import { frontPage } from "../html/front-page.ts";
 import { headerRules, headersFor, withinLimits } from "./headers.ts";
@@ -13,8 +11,6 @@ beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), "site "));
 });
 afterEach(() => rm(folder, { recursive: true }));
-
-const read = (file: string) => readFile(join(folder, "out", file));
 
 test("a build replaces the whole site, unless it fails", async () => {
   const out = join(folder, "out");
@@ -54,18 +50,4 @@ test("titles stay text on the front page", () => {
   const { html } = frontPage({ title: '"><b>', courses: [{ name: "a", course }] }, "", "/school");
   expect(html).toContain('<a href="/school/a/">&lt;b&gt;</a>');
   expect(html).not.toContain("<b>");
-});
-
-test("only an unchanged file gets the intact compressed copies of an earlier build", async () => {
-  await mkdir(join(folder, "out"));
-  const text = "text".repeat(1000);
-  const stored = gzipSync(text, { level: 1 });
-  const earlier = { "same.js": stored, "changed.js": gzipSync("old"), "damaged.js": stored.subarray(0, 15) };
-  for (const [name, copy] of Object.entries(earlier)) {
-    await writeFile(join(folder, `${name}.gz`), copy);
-    await writeFile(join(folder, "out", name), text);
-  }
-  await compressFolder(join(folder, "out"), [folder]);
-  expect(await read("same.js.gz")).toEqual(stored);
-  for (const name of Object.keys(earlier)) expect(String(gunzipSync(await read(`${name}.gz`)))).toBe(text);
 });

@@ -24,7 +24,7 @@ export async function exportCourse({ out, compress = true, ...course }: Export):
   const aboutFolder = await replaceSite({ out, course: course.folder }, async (folder) => {
     const written = await writeCourse(course, folder);
     notices.push(...written.notices);
-    if (compress) await compressFolder(folder, [out]);
+    if (compress) await compressFolder(folder, course.cache);
     return written.rules;
   });
   return [...notices, ...aboutFolder];
@@ -38,7 +38,6 @@ export async function exportCourses(
   const notices: string[] = [];
   const aboutFolder = await replaceSite({ out, course: site.folder }, async (folder) => {
     const { basePath = "" } = site;
-    const first = join(folder, list.courses[0]?.name ?? "");
     const mistakes: string[] = [];
     const rules: Rule[] = [];
     for (const { name } of list.courses) {
@@ -54,14 +53,13 @@ export async function exportCourses(
         notices.push(...own.notices.map((notice) => `${name}: ${notice}`));
         rules.push(...own.rules.filter(({ pattern }) => pattern !== `${course.basePath}/*`)); // the site has this rule
         await rm(join(folder, name, "robots.txt"));
-        if (compress) await compressFolder(join(folder, name), [join(out, name), first]);
       } catch (error) {
         mistakes.push((error as Error).message);
       }
     }
     if (mistakes.length > 0) throw new Error(mistakes.join("\n\n"));
     const top = await writeTop(site, list, folder);
-    if (compress) await compressFolder(folder);
+    if (compress) await compressFolder(folder, site.cache);
     return [...top, ...rules];
   });
   const misplaced = list.courses

@@ -15,9 +15,13 @@ import {
   type Recordings,
   type Renderer,
 } from "../render/renderer.ts";
+import type { BuildCache } from "./build-cache.ts";
+import { withManualCached } from "./cached-manual.ts";
 import { openPages } from "./export-pages.ts";
 
 export type BuildOptions = Omit<Course, "generated" | "isExport" | "stays"> & {
+  /** Keeps results for the next build, which writes the same files with it as without it. */
+  readonly cache?: BuildCache | undefined;
   /** The own modules of the course in a folder. Rejects with their mistakes. */
   readonly modulesOf?: (folder: string) => Promise<Modules | null>;
   /** The current outputs of the lessons of that course. By default, the site shows the files in `recorded/` as they are. */
@@ -29,7 +33,7 @@ export type BuildOptions = Omit<Course, "generated" | "isExport" | "stays"> & {
 };
 
 /** Copies the scripts and the modules for cells to `out`, and starts the renderer. Rejects with all mistakes of the course. */
-export async function openBuild({ modulesOf, recordingsOf, ...course }: BuildOptions, out: string) {
+export async function openBuild({ modulesOf, recordingsOf, cache, ...course }: BuildOptions, out: string) {
   requireCompiledSite();
   const { folder, basePath = "" } = course;
   const own = folder === undefined || modulesOf === undefined ? null : await modulesOf(folder);
@@ -53,7 +57,10 @@ export async function openBuild({ modulesOf, recordingsOf, ...course }: BuildOpt
     modules?.addTo(out);
     if (recordingsOf !== undefined)
       await renderer.setRecordings(await recordingsOf(folder ?? compiled.builtIn, lessons, course.shownAs));
-    const pages = await openPages(renderer, out, basePath, await prepareOffline(out, basePath));
+    const forOffline = await prepareOffline(out, basePath);
+    const withCache =
+      cache && withManualCached(cache, { compiled, course: folder ?? compiled.builtIn, basePath, out });
+    const pages = await openPages(renderer, out, basePath, forOffline, withCache);
     return { ...pages, notices: describeOmitted(own, published), close };
   } catch (error) {
     await close();

@@ -152,7 +152,7 @@ export async function startRenderer({
   };
 }
 
-type Parts = { pages: string[]; files: string[]; sourceHashes: Record<string, string> };
+export type Parts = { pages: string[]; files: string[]; sourceHashes: Record<string, string> };
 
 /** The addresses of all pages and files of a course's site. Rejects with all problems of the course. */
 export const partsOf = (renderer: Renderer): Promise<Parts> => dataAt(renderer, "/pages.json");
