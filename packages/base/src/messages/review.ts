@@ -5,6 +5,8 @@ export const reviewMessages = {
     rightOf: "{right} of {total} right",
     unfinished: "unfinished",
     anotherLook: "Worth another look",
+    whyListed:
+      "A question that you have corrected stays here until you get it right again, at least half a day later.",
     more: "{count} more",
     whatToPractice: "What do you want to practice?",
     introduction:

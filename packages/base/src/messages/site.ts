@@ -163,6 +163,8 @@ export const siteMessages = {
     endOfCourse: "This is the last lesson of the course.",
     endOfPart: "The end of “{title}”",
     brokenAndRepaired: "What you have broken and repaired",
+    playOriginal:
+      "Your repair can leave no way to win a game. To play the original, press “{button}” below the game.",
     whatIsSolved: "What you have solved",
     gamesInPart: { one: "There is {count} game to win.", other: "There are {count} games to win." },
     gamesWon: { one: "You have won {done} of {count} game.", other: "You have won {done} of {count} games." },
