@@ -281,8 +281,15 @@ test("the menu of a lesson has the embed code of its figures", async ({ course, 
   await page.locator(".lc-your-work .lc-menu-button").click();
   await page.getByRole("menuitem", { name: "Embed a figure" }).click();
   const code = page.getByRole("textbox", { name: "Embed code" });
-  const first = await code.inputValue();
-  await page.getByLabel("Figure or exercise").selectOption({ index: 1 });
-  await expect(code).not.toHaveValue(first);
-  await expect(await page.request.get(/src="(.+?)"/.exec(await code.inputValue())![1]!)).toBeOK();
+  const choice = page.getByLabel("Figure or exercise");
+  await choice.waitFor();
+  const count = await choice.locator("option").count();
+  const addresses = new Set<string>();
+  for (let index = 0; index < count; index++) {
+    await choice.selectOption({ index });
+    addresses.add(/src="(.+?)"/.exec(await code.inputValue())![1]!);
+  }
+  expect(count).toBeGreaterThan(1);
+  expect(addresses.size).toBe(count);
+  for (const address of addresses) await expect(await page.request.get(address)).toBeOK();
 });

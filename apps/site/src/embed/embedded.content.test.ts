@@ -9,7 +9,7 @@ import { isValidElement } from "react";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { realCourse } from "../fixtures/real-course.ts";
 import { Embedded } from "./embedded.tsx";
-import { findEmbed, movedEmbeds } from "./pages.ts";
+import { embedAddresses, findEmbed, movedEmbeds } from "./pages.ts";
 
 const course = await realCourse();
 const generated = mkdtempSync(join(tmpdir(), "generated-"));
@@ -62,4 +62,13 @@ test("the old address of a scene shows the new one, which runs the answer of its
     { id: "total-spent", scene: sceneOf("total-spent"), href: "/lessons/fallacies/#exercise-total-spent" },
   ]);
   expect(lesson.cells.map(({ id }) => id)).not.toContain("total-spent");
+});
+
+test("every cell and exercise has an embed page, whose title is not its id", () => {
+  const { pages } = embedAddresses(course);
+  for (const { slug, cells, exercises: tasks } of course.parts.flatMap(({ lessons }) => lessons))
+    for (const { id } of [...cells, ...tasks]) {
+      expect(pages).toContain(embedPath(slug, id));
+      expect(findEmbed(course, slug, id).title).not.toBe(id);
+    }
 });

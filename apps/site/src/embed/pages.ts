@@ -6,7 +6,7 @@ import type { ReadCourse } from "../content.ts";
 
 type Lessons = Pick<ReadCourse, "parts" | "successors">;
 
-/** A cell or an exercise, with the path of its embed page. */
+/** A cell or an exercise, with the path of its embed page. A cell without a title has that of its lesson. */
 export type Embed = {
   readonly lesson: LessonIR;
   readonly id: string;
@@ -20,7 +20,7 @@ function embedsIn(lesson: LessonIR): readonly Embed[] {
   const replaced = replacedCellsOf(lesson);
   const cut = cutCellsOf(lesson).filter((id) => !Object.hasOwn(replaced, id));
   return [...lesson.cells, ...lesson.exercises, ...cut.map((id) => ({ id, title: null }))].map(
-    ({ id, title }) => ({ lesson, id, title: title ?? id, path: embedPath(lesson.slug, id) }),
+    ({ id, title }) => ({ lesson, id, title: title ?? lesson.title, path: embedPath(lesson.slug, id) }),
   );
 }
 

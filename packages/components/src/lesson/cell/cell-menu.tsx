@@ -3,6 +3,7 @@ import { editingMessages, exerciseMessages } from "@lightcone/base";
 import type { ReactNode } from "react";
 import { openImported } from "../../ui/sources/open-imported.ts";
 import { courseAround, embedPath } from "./embedding/addresses.ts";
+import { listEmbedChoices } from "./embedding/choices.ts";
 import { estimatedHeight } from "./embedding/estimated-height.ts";
 import { Note, TextToCopy } from "../../ui/page/note.tsx";
 import { embedSnippet } from "./embedding/snippet.ts";
@@ -120,7 +121,9 @@ function lessonItems(
     const { source } = cells.find((cell) => cell.id === id)!;
     const isExercise = exercises.some((exercise) => exercise.id === id);
     const height = estimatedHeight(source, recorded, isExercise);
-    const snippet = embedSnippet(course + embedPath(slug, id), name, height);
+    const choices = listEmbedChoices(session.lesson, (number) => t("untitledFigure", { number }));
+    const title = choices.find((choice) => choice.id === id)?.title ?? name;
+    const snippet = embedSnippet(course + embedPath(slug, id), title, height);
     const isCopied = await copy(snippet);
     show(
       isCopied ? t.node("copied") : t.node("notCopied"),

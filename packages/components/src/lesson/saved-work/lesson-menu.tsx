@@ -1,10 +1,11 @@
 /** The commands for a whole lesson. They are loaded when the reader opens their menu. */
-import { workMessages } from "@lightcone/base";
+import { editingMessages, workMessages } from "@lightcone/base";
 import type { ReactNode } from "react";
 import type { OpenMenu } from "../../ui/menu-button.tsx";
 import { MenuList } from "../../ui/menu.tsx";
 import { useLesson } from "../../ui/page/context.ts";
 import { courseAround } from "../cell/embedding/addresses.ts";
+import { listEmbedChoices } from "../cell/embedding/choices.ts";
 import { EmbedChooser } from "../cell/embedding/embed-chooser.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { LoadError, tryLoad } from "../../session/loading/loader.ts";
@@ -21,6 +22,7 @@ export type LessonMenuProps = {
 
 export function LessonMenu({ menu, onStatus, onNote }: LessonMenuProps) {
   const t = useMessages(workMessages);
+  const editing = useMessages(editingMessages);
   const { session, project } = useLesson(null);
 
   async function runAll() {
@@ -51,11 +53,11 @@ export function LessonMenu({ menu, onStatus, onNote }: LessonMenuProps) {
     menu.close();
   }
 
-  const { slug, cells, silentCells = [] } = session.lesson;
+  const { slug } = session.lesson;
   const course = courseAround(location, slug);
-  const shown = cells.filter(({ id }) => !silentCells.includes(id));
-  const chooser = course !== null && shown.length > 0 && (
-    <EmbedChooser course={course} slug={slug} cells={shown} onClose={closeNote} />
+  const choices = listEmbedChoices(session.lesson, (number) => editing("untitledFigure", { number }));
+  const chooser = course !== null && choices.length > 0 && (
+    <EmbedChooser course={course} slug={slug} choices={choices} onClose={closeNote} />
   );
   const items = [
     { ...t.item("runAll"), onChoose: () => void runAll() },

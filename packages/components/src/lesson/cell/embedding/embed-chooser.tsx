@@ -2,6 +2,7 @@ import { editingMessages } from "@lightcone/base";
 import { useState } from "react";
 import { Note, TextToCopy } from "../../../ui/page/note.tsx";
 import { embedPath } from "./addresses.ts";
+import type { EmbedChoice } from "./choices.ts";
 import { embedSnippet } from "./snippet.ts";
 import { useMessages } from "../../../ui/page/language.tsx";
 
@@ -9,29 +10,29 @@ type Props = {
   /** The address of the course. */
   readonly course: string;
   readonly slug: string;
-  readonly cells: readonly { readonly id: string; readonly title: string | null }[];
+  readonly choices: readonly EmbedChoice[];
   readonly onClose: () => void;
 };
 
 /** The embed code of any cell of a lesson. A figure's own menu is folded away with its code. */
-export function EmbedChooser({ course, slug, cells, onClose }: Props) {
+export function EmbedChooser({ course, slug, choices, onClose }: Props) {
   const t = useMessages(editingMessages);
-  const [chosen, setChosen] = useState(cells[0]!);
+  const [chosen, setChosen] = useState(choices[0]!);
   return (
     <Note title={t.node("embedFigure")} onClose={onClose}>
       <select
         className="lc-embed-choice"
         {...t.label("figureOrExercise")}
-        onChange={({ target }) => setChosen(cells[target.selectedIndex]!)}
+        onChange={({ target }) => setChosen(choices[target.selectedIndex]!)}
       >
-        {cells.map(({ id, title }) => (
-          <option key={id}>{title ?? id}</option>
+        {choices.map(({ id, title }) => (
+          <option key={id}>{title}</option>
         ))}
       </select>
       <div>{t.node("copyIntoPage")}</div>
       <TextToCopy
         label={t("embedCode")}
-        text={embedSnippet(course + embedPath(slug, chosen.id), chosen.title ?? chosen.id)}
+        text={embedSnippet(course + embedPath(slug, chosen.id), chosen.title)}
       />
     </Note>
   );
