@@ -98,7 +98,17 @@ export async function reviewLesson(course: ReadCourse, lesson: LessonIR): Promis
     summarizes: summarizedBy(course, lesson),
     items: [...questions, ...(await Promise.all(drills))],
     exercises: lesson.exercises.map(({ id, title }) => ({ id, title })),
+    ...extrasOf(lesson),
   };
+}
+
+export function extrasOf(lesson: LessonIR): Pick<ReviewLesson, "extras"> {
+  if (lesson.extras === undefined) return {};
+  const { headings, cells, exercises, position: end } = lesson.extras;
+  const items = [...questionsOf(lesson), ...(lesson.drills ?? [])]
+    .filter(({ position }) => position.file === end.file && position.line > end.line)
+    .map(({ id }) => id);
+  return { extras: { headings, cells: [...cells, ...exercises], items } };
 }
 
 /** About two lines in the list of mistakes. */

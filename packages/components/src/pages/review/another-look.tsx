@@ -47,6 +47,7 @@ export function AnotherLook({ lessons, items, work }: Props) {
     })),
   );
   if (missed.length + unfinished.length === 0) return null;
+  const hasCorrected = items.some(({ isShaky, state }) => isShaky && state !== "missed");
   const more = [missed, unfinished].flatMap((rows) => rows.slice(mostShown));
   return (
     <>
@@ -58,6 +59,7 @@ export function AnotherLook({ lessons, items, work }: Props) {
           <Rows rows={more} />
         </details>
       )}
+      {hasCorrected && <p className="lc-review-why">{t.node("whyListed")}</p>}
     </>
   );
 }

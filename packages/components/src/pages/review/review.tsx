@@ -3,7 +3,13 @@ import { reviewMessages, workMessages } from "@lightcone/base";
 import { useEffect, useState, type ReactNode } from "react";
 import { WorkTransfer } from "../../lesson/saved-work/work-transfer.tsx";
 import type { Urls } from "../../session/lesson.ts";
-import { itemsOf, lessonsNamed, visitedLessons, type ReviewPart } from "../../session/review/items.ts";
+import {
+  itemsOf,
+  lessonsNamed,
+  visitedLessons,
+  withoutUnopenedExtras,
+  type ReviewPart,
+} from "../../session/review/items.ts";
 import type { SavedWork } from "../../session/saved-work.ts";
 import type { Work } from "../../session/saved-work/work.ts";
 import { AnotherLook } from "./another-look.tsx";
@@ -39,7 +45,8 @@ export function Review({ urls, parts, place, keyPoints, problems }: Props) {
   const allItems = work ? itemsOf(lessons, work, Date.now()) : [];
   const chosen = lessonsNamed(lessons, slugs);
   const scope = chosen.length > 0 || !work ? chosen : visitedLessons(lessons, work, allItems);
-  const items = allItems.filter(({ lesson }) => scope.includes(lesson));
+  const inScope = allItems.filter(({ lesson }) => scope.includes(lesson));
+  const items = chosen.length > 0 || !work ? inScope : withoutUnopenedExtras(inScope, work);
   const query = queryFor(chosen.map(({ slug }) => slug));
   const problem =
     problems.find((each) => chosen.some(({ slug }) => each.lessons.includes(slug))) ?? problems[0];

@@ -28,6 +28,8 @@ export type ReviewLesson = {
   readonly summarizes?: readonly string[];
   readonly items: readonly ListedItem[];
   readonly exercises: readonly Titled[];
+  /** The ids of the parts after its key points, if it ends there. `items` are among the lesson's own. */
+  readonly extras?: Readonly<Record<"headings" | "cells" | "items", readonly string[]>>;
 };
 
 export type ReviewPart = { readonly title: string; readonly lessons: readonly ReviewLesson[] };
@@ -85,6 +87,24 @@ export function visitedLessons(
   const visited = lessonsNamed(lessons, [...new Set([...rows.map(({ lesson }) => lesson), ...practiced])]);
   const slugs = visited.flatMap(({ slug, summarizes = [] }) => [slug, ...summarizes]);
   return lessonsNamed(lessons, slugs);
+}
+
+/** The items without those in extras that the reader has not opened. */
+export function withoutUnopenedExtras(items: readonly Item[], work: Work): Item[] {
+  const isExtra = ({ lesson, id }: Item) => lesson.extras?.items.includes(id) === true;
+  const answered = new Set(
+    items.filter((item) => isExtra(item) && item.state !== "new").map(({ lesson }) => lesson),
+  );
+  const readings = readingsIn(work.answers);
+  function hasOpenedExtras(lesson: ReviewLesson): boolean {
+    const { headings, cells } = lesson.extras!;
+    return (
+      answered.has(lesson) ||
+      rowsOf(lesson, readings).some(({ section }) => section !== null && headings.includes(section.id)) ||
+      rowsOf(lesson, work.edits).some(({ cell }) => cells.includes(cell))
+    );
+  }
+  return items.filter((item) => !isExtra(item) || hasOpenedExtras(item.lesson));
 }
 
 /** The exercises that the reader has begun but not solved. */

@@ -6,7 +6,7 @@ import { newId } from "../saved-work/versions.ts";
 import { apply, noWork, type Json, type Work } from "../saved-work/work.ts";
 import { readWorkFile } from "../saved-work/work-file.ts";
 import { writeWorkFile } from "../saved-work/write-work-file.ts";
-import { itemsOf, unfinishedIn, visitedLessons, type ReviewLesson } from "./items.ts";
+import { itemsOf, unfinishedIn, visitedLessons, withoutUnopenedExtras, type ReviewLesson } from "./items.ts";
 import { chooseItems, dayMs, standingOf, type Standing } from "./schedule.ts";
 
 test.each([
@@ -115,4 +115,20 @@ test("a reader of the short version is asked about the lessons that it sums up",
   const lessons = [short, raft, { ...raft, slug: "paxos", former: [] }];
   expect(visitedLessons(lessons, noWork, [])).toEqual([]);
   expect(visitedLessons(lessons, saved(readingSlug, "short", null), [])).toEqual([short, raft]);
+});
+
+test.each([
+  ["stops at the key points", saved(readingSlug, "raft", { id: "terms", title: "Terms" }), ["vote"]],
+  ["answers an earlier question", saved("raft", "vote", [1]), ["vote"]],
+  [
+    "reads the extras",
+    saved(readingSlug, "consensus", { id: "joint", title: "Joint" }),
+    ["vote", "add", "drop"],
+  ],
+  ["answers a question among them", saved("raft", "add", [1]), ["vote", "add", "drop"]],
+  ["edits code among them", { ...noWork, edits: [{ lesson: "raft", cell: "log" }] }, ["vote", "add", "drop"]],
+])("the questions for a reader who %s", (_, work, ids) => {
+  const items = ["vote", "add", "drop"].map((id) => ({ ...raft.items[0]!, id }));
+  const lesson = { ...raft, items, extras: { headings: ["joint"], cells: ["log"], items: ["add", "drop"] } };
+  expect(withoutUnopenedExtras(itemsOf([lesson], work, 100), work).map(({ id }) => id)).toEqual(ids);
 });
