@@ -1,4 +1,4 @@
-import { siteMessages } from "@lightcone/base";
+import { cellMessages, siteMessages } from "@lightcone/base";
 import { messagesOf } from "@lightcone/components/messages";
 import { Fragment } from "react";
 import type { ReadCourse, ReadPart } from "../content.ts";
@@ -44,9 +44,11 @@ function Achievements({ course, part, games }: Props) {
     .filter(({ tasks }) => tasks.length > 0);
   if (groups.length === 0) return null;
   const saved = groups.flatMap(({ lesson, tasks }) => asSaved(course, lesson, tasks));
+  const hasGames = games.flat().length > 0;
+  const button = messagesOf(cellMessages, course.translation)("showLessons");
   return (
     <>
-      <h3>{t.node(games.flat().length > 0 ? "brokenAndRepaired" : "whatIsSolved")}</h3>
+      <h3>{t.node(hasGames ? "brokenAndRepaired" : "whatIsSolved")}</h3>
       {kinds.map((kind) => {
         const tasks = saved.filter((task) => task.kind === kind);
         const sentences = partSentences(kind, tasks.length, course.translation);
@@ -72,6 +74,7 @@ function Achievements({ course, part, games }: Props) {
           </dl>
         </div>
       ))}
+      {hasGames && <p>{t.node("playOriginal", { button })}</p>}
     </>
   );
 }

@@ -11,7 +11,7 @@ import {
 } from "react";
 import { AskPictureContext, ShownByContext, type AskPicture } from "../../figures/context.ts";
 import { type CellParts, CellPartsContext } from "../../figures/frame.tsx";
-import { addGames } from "../../session/play/games.ts";
+import { addGames, hasGame } from "../../session/play/games.ts";
 import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLocked } from "../../session/accepted.ts";
@@ -102,6 +102,7 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
     [session, id],
   );
   useEffect(() => addGames(session.plays, id, outputs), [session, id, outputs]);
+  const isGame = useMemo(() => hasGame(outputs), [outputs]);
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
   const help = useLoaded(isOwnRun, () => import("./language-help.tsx"));
   const hints = !isToldAbove &&
@@ -151,6 +152,7 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
       data-output-of={id}
       data-waiting={isRunning}
       data-old={isMarked}
+      data-game={isGame || undefined}
       data-behind={(isMarked && origin?.kind === "behind") || undefined}
       role={isMarked ? "group" : undefined}
       aria-label={isMarked ? cellMessages.english.outOfDate : undefined}

@@ -5,6 +5,7 @@ import { EmbedContext } from "../../ui/page/embed-context.ts";
 import { useBackToClose } from "../../ui/page/use-back-to-close.ts";
 import { useIsPresenting } from "../../ui/presenting.ts";
 import { useMedia } from "../../ui/use-media.ts";
+import { useHeldPlace } from "./use-held-place.ts";
 
 /** A touch screen keeps one column, because its keyboard would cover half of the frame. */
 const roomy = "(width >= 75rem) and (height >= 30rem) and (not (pointer: coarse))";
@@ -34,6 +35,7 @@ export function useBeside(
   if (isTooHigh && !isEditing) setTooHigh(false);
   const isBeside = mayBe && (isTooHigh || isResultElsewhere);
   useBackToClose(() => close?.(), { isOpen: isBeside, isModal: false });
+  useHeldPlace(frame, isEditing && !isBeside && !isEmbedded && !isOnSlide);
   const isCramped = useEffectEvent((element: HTMLElement) => needsRoom(element, answer));
 
   useEffect(() => {

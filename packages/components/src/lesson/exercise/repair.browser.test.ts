@@ -23,7 +23,6 @@ async function open(blocks: readonly string[], device = phone) {
     cell,
     async check(id: string, copies: number | string) {
       await cell(id).write(answerWith(copies, id));
-      // A scene above the editor changes its height just after an edit, and could move the button away during a click.
       await cell(id).button("Check").press("Enter");
     },
     told: (text: string) => page.locator(".lc-scene-caption [aria-live]", { hasText: text }).waitFor(),
@@ -89,6 +88,57 @@ test("a scene hides the verdict of older code until it has run the answer, also 
   await cell("copies").button("Check").click();
   await told("✓ B hears the news.");
   await expect.poll(opacity).toBe("1");
+});
+
+test("a game that is out of date keeps its goal and its caption, and offers its update", async () => {
+  const { page, cell, told } = await open(["tries", "game"]);
+  await cell("tries").write(answerWith(2, "tries"));
+  await page.locator("#cell-game [data-origin=behind]").waitFor();
+  await page.reload();
+  await page.locator("#cell-game [data-behind]").waitFor();
+  await told("Keep the news from B.");
+  const opacity = await page.locator(".lc-scene-caption [aria-live]").evaluate(async (caption) => {
+    await Promise.allSettled(caption.getAnimations().map(({ finished }) => finished));
+    return getComputedStyle(caption).opacity;
+  });
+  expect(opacity).toBe("1");
+  await cell("game").button("Update it").click();
+  await page.locator("#cell-game [data-old=false]").waitFor();
+});
+
+test("after a repair, the reader can still win the lesson's version of the game", async () => {
+  const { page, cell, check } = await open(["tries", "game"]);
+  await check("tries", 2);
+  await page.getByText("✓ Solved").waitFor();
+  await cell("game").button("Show the lesson’s version").click();
+  await cell("game").button("Show yours").waitFor();
+  await cell("game").button("Lose a message").click();
+  await expectInPage(page.locator(".lc-scene-caption [aria-live]")).toContainText("B never hears the news.");
+  await expectInPage(page.locator(".lc-achievement")).toContainText(/Won|Repaired/);
+});
+
+test("Check stays in its place when an edit makes the scene above it higher", async () => {
+  const after = Array.from({ length: 40 }, (_, place) => `Paragraph ${place}.`);
+  const { page, cell } = await open(["story", "copies", ...after]);
+  await page.addStyleTag({ content: "* { overflow-anchor: none }" }); // as in a browser without scroll anchoring
+  await cell("copies").write(answerWith(0, "copies"));
+  await page.locator(".lc-editor[data-ready=true]").waitFor();
+  await page.locator("#cell-story .lc-scene:not(:has(.lc-scene-still))").waitFor();
+  const check = cell("copies").button("Check");
+  await check.hover();
+  const measure = async () => {
+    await page.evaluate(
+      () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
+    );
+    return { top: (await check.boundingBox())!.y, height: (await cell("story").root.boundingBox())!.height };
+  };
+  const before = await measure();
+  await page.keyboard.press("Control+A");
+  await page.keyboard.insertText(answerWith(2, "copies"));
+  await page.locator("#cell-story [data-origin=behind]").waitFor();
+  const { top, height } = await measure();
+  expect(height).toBeGreaterThan(before.height);
+  expect(Math.abs(top - before.top)).toBeLessThanOrEqual(1);
 });
 
 test.each([false, true])("the keys that leave the editor show only without touch (%s)", async (hasTouch) => {

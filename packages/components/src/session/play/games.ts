@@ -96,3 +96,7 @@ export async function requestSearch(
   plays.setSearchRequest(hasFailed ? null : { ...request, isReady: true });
   return { hasFailed };
 }
+
+/** Whether one of the outputs is a scene with a goal. */
+export const hasGame = (outputs: readonly Output[]): boolean =>
+  outputs.some((output) => output.kind === "shown" && !output.isOfError && Boolean(goalIn(output.shown)));
