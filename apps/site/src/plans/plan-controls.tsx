@@ -21,10 +21,12 @@ function Refusal() {
 type FollowProps = Pick<Plan, "id" | "kind"> & {
   /** The page that opens when the reader chooses the plan. */
   readonly opens?: { readonly title: string; readonly address: string } | undefined;
+  /** Whether that page is not known yet. */
+  readonly isPending?: boolean;
 };
 
 /** Chooses a plan, or leaves it. */
-export function FollowButton({ id, kind, opens }: FollowProps) {
+export function FollowButton({ id, kind, opens, isPending = false }: FollowProps) {
   const t = useMessages(navigationMessages);
   const plan = usePlan();
   const noteId = useId();
@@ -39,7 +41,12 @@ export function FollowButton({ id, kind, opens }: FollowProps) {
   }
   return (
     <div className="follow-plan">
-      <button type="button" disabled={plan === null} aria-describedby={noteId} onClick={press}>
+      <button
+        type="button"
+        disabled={plan === null || (isPending && !isFollowed)}
+        aria-describedby={noteId}
+        onClick={press}
+      >
         {t.node(isFollowed ? leaveKeys[kind] : followKeys[kind])}
       </button>
       <p id={noteId}>

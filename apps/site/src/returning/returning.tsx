@@ -1,7 +1,13 @@
 "use client";
 import { navigationMessages } from "@lightcone/base";
 import { useMessages } from "@lightcone/components/language";
-import { SolvedCount, useSavedWork, type Work } from "@lightcone/components/returning";
+import {
+  SolvedCount,
+  useSavedWork,
+  useWorkWithStatus,
+  type Work,
+  type WorkStatus,
+} from "@lightcone/components/returning";
 import { createContext, use, useMemo, type ReactNode } from "react";
 import { usePlan } from "../plans/use-plan.ts";
 import {
@@ -20,6 +26,7 @@ type Places = Readonly<Record<"place" | "first", Place | Homework | null>>;
 
 const PlaceContext = createContext<Places>({ place: null, first: null });
 export const ListContext = createContext<readonly Listed[]>([]);
+export const WorkStatusContext = createContext<WorkStatus>("pending");
 
 function usePlaces(work: Work | null, lessons: readonly Listed[], orders: Orders | undefined): Places {
   const plan = usePlan();
@@ -42,13 +49,15 @@ type Props = {
 
 /** The content of a page that shows returning readers their progress, and where to continue. */
 export function Returning({ lessons, orders, className, children }: Props) {
-  const work = useSavedWork();
+  const { work, status } = useWorkWithStatus();
   const places = usePlaces(work, lessons, orders);
   return (
     <PlaceContext value={places}>
       <WorkContext value={work}>
         <ListContext value={lessons}>
-          <div className={className}>{children}</div>
+          <WorkStatusContext value={status}>
+            <div className={className}>{children}</div>
+          </WorkStatusContext>
         </ListContext>
       </WorkContext>
     </PlaceContext>

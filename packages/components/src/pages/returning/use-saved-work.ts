@@ -16,9 +16,18 @@ export { saveReading } from "./save-reading.ts";
 export { SolvedCount } from "../../lesson/exercise/progress.tsx";
 export type { Work } from "../../session/saved-work/work.ts";
 
-/** The work on all lessons that this browser has saved, without lapsed marks; null until it is read. It follows changes in other tabs. */
-export function useSavedWork(): Work | null {
+export type WorkStatus = "pending" | "failed" | "read";
+
+/** The saved work, for parts that only show it. Null if there is none, or if it is not read yet. */
+export const useSavedWork = (): Work | null => useWorkWithStatus().work;
+
+/**
+ * The work on all lessons that this browser has saved, without lapsed marks. It follows changes in other tabs. A control that acts
+ * on the work needs the status, because null means "no work" only once the work is read.
+ */
+export function useWorkWithStatus(): { readonly work: Work | null; readonly status: WorkStatus } {
   const [work, setWork] = useState<Work | null>(null);
+  const [status, setStatus] = useState<WorkStatus>("pending");
   useEffect(() => {
     let stopLooking = () => {};
     const look = async () => {
@@ -30,7 +39,10 @@ export function useSavedWork(): Work | null {
     // If the saved work cannot be read, the page stays as it is. The lessons report the problem.
     const refresh = () => {
       stopLooking();
-      stopLooking = keepLoading(look, (saved) => saved !== "failed" && setWork(saved));
+      stopLooking = keepLoading(look, (saved) => {
+        setStatus(saved === "failed" ? "failed" : "read");
+        if (saved !== "failed") setWork(saved);
+      });
     };
     const end = broadcastTabs().listen(refresh);
     refresh();
@@ -39,5 +51,5 @@ export function useSavedWork(): Work | null {
       end();
     };
   }, []);
-  return work;
+  return { work, status };
 }
