@@ -1,5 +1,5 @@
 /** An exercise in its workbench, and as the target of links. */
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openLesson, setStage, showNew, type Stage } from "../../../test/stage.ts";
 import { fragmentOf } from "../../session/carried-work.ts";
@@ -37,6 +37,8 @@ test("a step continues with the answer to the previous one, by keyboard on a nar
   const link = fragmentOf({ id: "double", source: "const double = (n) => n + n;", inputs: {} })!;
   await narrow.evaluate((hash) => void (location.hash = hash), link);
   await offer.press("Enter");
+  const fontOf = (control: Locator) => control.evaluate((element) => getComputedStyle(element).fontFamily);
+  expect(await fontOf(offer)).toBe(await fontOf(step.locator(".lc-run")));
   await step.locator(".lc-code", { hasText: "n + n" }).waitFor();
   expect(await offer.and(narrow.locator(":focus")).isDisabled()).toBe(true);
   expect(await measureTask()).toBe(height);
