@@ -16,6 +16,7 @@ const lessons = [
   "two-editors.spec.ts",
   "cut-cell.spec.ts",
   "shop.spec.ts",
+  "second-check.spec.ts",
   "lossy-network.spec.ts",
 ];
 const published = "published.spec.ts";

@@ -153,6 +153,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
       if (!stays && !keepsWarmWorker) warmWorker.leave();
       const begin = sharesCode ? compiler.run : startRun;
       run = stays ? stay(request) : begin({ request, helpers, spawn: take, send });
+      if (keepsWarmWorker) warmWorker.reserve(() => spawn(entryPoints));
     } else if (message?.type === "prepare" && run === null) {
       adopt(message.entryPoints);
       if (message.shared !== undefined) compiler.expect(message.shared);

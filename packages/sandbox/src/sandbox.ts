@@ -61,7 +61,7 @@ export type RunListener = {
 /** A run may have its own time limit. */
 export type RunOptions = RunListener &
   Pick<SandboxOptions, "stallSeconds"> & {
-    /** For a `run` that a `rerun` follows: it has new workers as always, but does not end the worker of `rerun`. */
+    /** For a `run` that a `rerun` follows: it has new workers as always, and keeps or starts the worker of `rerun`. */
     readonly keepsWarmWorker?: boolean;
   };
 

@@ -109,6 +109,27 @@ describe("STAY-1 a worker stays for the next `rerun`", () => {
     expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([false, true, false]);
   });
 
+  test("STAY-2 and starts during such a run, so that the waiting worker is left for the next one", async () => {
+    const { workers, post, says } = stage();
+    await post({ ...run("1"), keepsWarmWorker: true });
+    expect(workers.map(({ asked }) => asked.length)).toEqual([1, 0]);
+    await says(0, done);
+    await post({ type: "end" });
+    await post(rerun("2"));
+    expect(workers.map(({ asked }) => asked)).toMatchObject([[{ type: "attempt" }], [{ type: "stay" }], []]);
+  });
+
+  test("STAY-2 and is replaced if it crashes before its first run", async () => {
+    const { workers, post, says, heard } = stage();
+    await post({ ...run("1"), keepsWarmWorker: true });
+    workers[1]!.onerror!({ message: "out of memory" });
+    await says(0, done);
+    await post({ type: "end" });
+    await post(rerun("2"));
+    expect(heard()).toEqual([{ type: "ready" }, done, { type: "ready" }]);
+    expect(workers.map(({ asked }) => asked)).toMatchObject([[{ type: "attempt" }], [], [{ type: "stay" }]]);
+  });
+
   test("STAY-2 until a run comes that does not use it, or that needs other entry points", async () => {
     for (const next of [run("2"), rerun("2", "function () {}")]) {
       const { workers, post, says } = stage();

@@ -1,15 +1,24 @@
 import type { RunRequest } from "@lightcone/cells/runtime";
 import { afterMessages } from "./after-messages.ts";
-import { type FromFrame, fromWorker, read, type ToWarmWorker, type ToWorker } from "./messages.ts";
+import {
+  type FromFrame,
+  fromWorker,
+  read,
+  type ToIdleWorker,
+  type ToWarmWorker,
+  type ToWorker,
+} from "./messages.ts";
 import { type Run, startRun } from "./run.ts";
 
 /**
  * A worker that is kept for runs in quick succession, such as while a slider is dragged. Its code is already compiled,
- * and it remembers the results of the last run. The first run starts it.
+ * and it remembers the results of the last run. The first run starts it, unless it is reserved.
  */
 export type WarmWorker = {
   /** Runs a chain in the warm worker. Long work continues in new workers, as in any run. */
   run(options: Parameters<typeof startRun>[0]): Run;
+  /** Starts the worker ahead of its first run, unless there is one. */
+  reserve(spawn: () => Worker): void;
   /** Ends the worker. */
   leave(): void;
 };
@@ -33,7 +42,7 @@ export function openWarmWorker(): WarmWorker {
       return port;
     }
     const { port1: ours, port2: theirs } = new MessageChannel();
-    worker = spawn();
+    worker ??= spawn();
     const task: ToWorker = { type: "stay", request };
     worker.postMessage(task, [theirs]);
     return (port = ours);
@@ -41,6 +50,16 @@ export function openWarmWorker(): WarmWorker {
 
   return {
     leave,
+    reserve(spawn) {
+      if (worker !== null) return;
+      try {
+        worker = spawn();
+        worker.onerror = leave;
+        worker.postMessage({ type: "expect", chain: [] } satisfies ToIdleWorker);
+      } catch {
+        leave(); // the run that needs it will report the error
+      }
+    },
     run(options) {
       const { request, spawn, send } = options;
       let isOver = false;

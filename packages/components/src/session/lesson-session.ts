@@ -4,13 +4,14 @@ import { cellJobs } from "./cell-jobs.ts";
 import { afterPause } from "./saved-work/page-life.ts";
 import { acceptedSource, referencesOf } from "./accepted.ts";
 import { createAutoRun } from "./auto-run.ts";
-import { sourcesSeenBy } from "./environment.ts";
+import { keepCheckModules } from "./entry-points/keep-check-modules.ts";
+import { sourcesSeenBy, withoutEdit } from "./environment.ts";
 import { createExerciseMarks } from "./exercise-marks.ts";
 import { createFollowing } from "./following.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
 import { currentCheck, hasCurrentAnswer } from "./named-scene.ts";
-import { sceneRunsOf } from "./scene-runs.ts";
+import { illustratedCells, sceneRunsOf } from "./scene-runs.ts";
 import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { expectationOf, rehearsalOf } from "./rehearsal.ts";
@@ -28,7 +29,10 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   const { exercises = [] } = given;
   const { later = afterPause } = parts;
   const lesson = { ...given, cells: [...withAnswers(given.cells, exercises)] };
-  const store = createStore(initialState(lesson.cells, lesson.inputs, referencesOf(exercises)));
+  const store = createStore(
+    initialState(lesson.cells, lesson.inputs, referencesOf(exercises)),
+    illustratedCells,
+  );
   const savedWork = createSavedWork(lesson.slug, store, {
     ...parts,
     formerLessons: lesson.formerLessons,
@@ -39,7 +43,8 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   });
   const marks = createExerciseMarks(lesson, store, savedWork, parts);
   const following = createFollowing(given, store, savedWork.trust, later);
-  const runner = createRunner(following.supervise(cellJobs(lesson.cells, store, parts, given)), store, parts);
+  const jobs = following.supervise(cellJobs(lesson.cells, store, parts, given));
+  const runner = createRunner(jobs, store, { ...parts, entryPoints: keepCheckModules(parts.entryPoints) });
   const relations = createRelations(lesson, store, { ...parts, later, onNews: () => autoRun.look() });
   const plays = createPlays();
   let choices: readonly RecordedChoice[] | "loading" = parts.recordedChoices ? "loading" : [];
@@ -123,6 +128,24 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       rehearsalOf(lesson, parts, store, cell),
     );
 
+  /** Prepares the run that follows an edit of this cell. For an answer, that is its check with its scene. */
+  function prepareEdit(cell: string): void {
+    const next = exercises.some(({ id }) => id === cell) ? toTestId(cell) : cell;
+    const sources = sourcesSeenBy(lesson.cells, store.get(), next);
+    // The first edit needs all cells parsed. If the parser does not arrive, a run tries again and says so.
+    const seen = sourcesSeenBy(lesson.cells, store.get(), cell);
+    const others = sources.filter(({ source }) => !seen.some((each) => each.source === source));
+    const parsing = parseInSteps(parts, [...seen, ...others]).catch(() => null);
+    runner.prepare(sources, async () => {
+      const notebook = await parsing;
+      if (notebook === null) return null;
+      const scene = sceneOf(cell);
+      const rehearsal =
+        scene === undefined ? null : await rehearsalOf(lesson, parts, store, scene, withoutEdit);
+      return { ...expectationOf(notebook, sources, next), ...rehearsal };
+    });
+  }
+
   /** Tells the verdict which runs its scene shows, and lets a game replay the reader's attack. */
   function illustrate(exercise: string, scene: string): void {
     const test = toTestId(exercise);
@@ -157,12 +180,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     },
     open(cell) {
       store.dispatch({ type: "opened", cell });
-      // The first edit needs all cells parsed. If the parser does not arrive, a run tries again and says so.
-      const seen = sourcesSeenBy(lesson.cells, store.get(), cell);
-      const parsing = parseInSteps(parts, seen).catch(() => null);
-      runner.prepare(seen, () => parsing.then((notebook) => notebook && expectationOf(notebook, seen, cell)));
-      const scene = sceneOf(cell);
-      if (scene !== undefined) rehearse(scene);
+      prepareEdit(cell);
     },
     prepare: () => runner.prepare(sourcesSeenBy(lesson.cells, store.get(), "")),
     rehearse,

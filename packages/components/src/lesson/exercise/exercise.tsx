@@ -93,7 +93,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
     </div>
   );
   const help = <LoadedHelp exercise={exercise} answer={answer} />;
-  const verdict = useLoaded(run.phase !== "none", () => import("./verdict-view.tsx"));
+  const verdict = useLoaded(editing || run.phase !== "none", () => import("./verdict-view.tsx"));
   const result = (
     <ErrorBoundary resetKeys={[run]}>
       {run.phase !== "none" &&
