@@ -11,7 +11,7 @@ import { createFollowing } from "./following.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
 import { currentCheck, hasCurrentAnswer } from "./named-scene.ts";
-import { illustratedCells, sceneRunsOf } from "./scene-runs.ts";
+import { sceneRunsOf } from "./scene-runs.ts";
 import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { expectationOf, rehearsalOf } from "./rehearsal.ts";
@@ -29,10 +29,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   const { exercises = [] } = given;
   const { later = afterPause } = parts;
   const lesson = { ...given, cells: [...withAnswers(given.cells, exercises)] };
-  const store = createStore(
-    initialState(lesson.cells, lesson.inputs, referencesOf(exercises)),
-    illustratedCells,
-  );
+  const store = createStore(initialState(lesson.cells, lesson.inputs, referencesOf(exercises)));
   const savedWork = createSavedWork(lesson.slug, store, {
     ...parts,
     formerLessons: lesson.formerLessons,

@@ -166,19 +166,6 @@ test("the scene is current in every state that has a new verdict", async () => {
   expect([...seen]).toEqual(["30 true", "20 true"]);
 });
 
-test("the verdict on a wrong answer concerns only the exercise and its scene", async () => {
-  const page = await open();
-  page.session.edit("double", answer(3));
-  await page.rest();
-  const heard = new Set();
-  page.session.store.subscribe((only, concerned) => {
-    for (const id of only === undefined ? (concerned ?? ["all"]) : [only]) heard.add(id);
-  });
-  page.session.check("double");
-  await page.rest();
-  expect(heard).toEqual(new Set(["double", "double/test", "figure"]));
-});
-
 test("a check gets a new worker, and its scene the shared one that has rehearsed it", async () => {
   const page = await open({ usedBy: [] });
   const steps = [];
