@@ -1,4 +1,4 @@
-/** Results that outlast a build. The cache itself tells releases of Lightcone and of Node apart, and may forget any entry. */
+/** Results that outlast a build. The cache itself distinguishes releases of Lightcone and of Node, and may forget any entry. */
 export type BuildCache = {
   get(key: unknown): unknown;
   set(key: unknown, value: unknown): void;
