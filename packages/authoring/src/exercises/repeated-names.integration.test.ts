@@ -35,7 +35,7 @@ const files = {
   "prices/lesson.mdx": [
     "---\ntitle: Prices\nsummary: One function in three steps.\n---\n",
     step("number", "price().toFixed()"),
-    step("text", 'String(price() satisfies string).slice(1)'),
+    step("text", "String(price() satisfies string).slice(1)"),
     '<Exercise id="list" title="Step">\n\nReturn a list.\n\n</Exercise>\n',
   ].join("\n"),
   "prices/exercises/number/start.ts": "const base = 3;\nconst price = () => 0;\n",
