@@ -64,6 +64,7 @@ function evaluate(node: Node, scope: Scope | null, pending: readonly Node[]): nu
   }
   const operate = node.type === "BinaryExpression" ? operators[String(node["operator"])] : undefined;
   if (!operate) return NaN;
-  const [left, right] = ["left", "right"].map((side) => evaluate(getChild(node, side)!, scope, pending));
-  return Number.isNaN(left) ? NaN : operate(left!, right!);
+  const left = evaluate(getChild(node, "left")!, scope, pending);
+  const right = evaluate(getChild(node, "right")!, scope, pending);
+  return Number.isNaN(left) ? NaN : operate(left, right);
 }

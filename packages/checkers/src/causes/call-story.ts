@@ -14,8 +14,8 @@ import { changesWords, cutWords, eventWords } from "./event-words.ts";
 import { foldRepeats, selectSteps, type Step } from "./story-steps.ts";
 
 /**
- * The calls, faults, timeouts and reports up to the failing event, one in each line. A call stands at the time of its
- * arrival, when it takes effect. `causes` are preferred if there are too many. Null if no service has called another.
+ * Lists the calls, faults, timeouts and reports up to the failing event, one per line. A call is listed when it arrives,
+ * because that is when it takes effect. A shortened story favors `causes`. Returns null if no service has called another.
  */
 export function callStoryOf(
   execution: Execution,

@@ -59,7 +59,8 @@ function pauseLength({ events, states, faults }: Execution, event: number): stri
 }
 
 export function cutWords(cut: Execution["cuts"][number], nodes: readonly string[]): string {
-  const [from, to] = [cut.from, cut.to].map((side) => sideWords(side, nodes));
+  const from = sideWords(cut.from, nodes);
+  const to = sideWords(cut.to, nodes);
   const what = cut.both ? `separates ${from} from ${to}` : `blocks messages from ${from} to ${to}`;
   return `a partition ${what}${cut.until === null ? "" : `, until ${ms(cut.until)}`}`;
 }
