@@ -153,13 +153,13 @@ test("a call tells what a fault did to it", () => {
   expect(storyOf(charging(calls), { faults })).toMatchInlineSnapshot(`
     [
       "At 0 ms worker → bank: GET /lost, which is lost.",
-      "At 300 ms worker's timer "timeout line 3" fires, and continues at line 4 of test; it sends GET /unanswered to bank.",
+      "At 300 ms worker reaches its time limit, and continues at line 4 of test; it sends GET /unanswered to bank.",
       "At 310 ms worker → bank: GET /unanswered → 200 done, but the answer is lost.",
       "At 550 ms a partition blocks messages from worker to bank, until 650 ms.",
-      "At 600 ms worker's timer "timeout line 3" fires, and continues at line 4 of test; it sends GET /blocked to bank, but it is lost.",
+      "At 600 ms worker reaches its time limit, and continues at line 4 of test; it sends GET /blocked to bank, but it is lost.",
       "At 600 ms worker → bank: GET /blocked, which is lost.",
       "At 850 ms bank crashes.",
-      "At 900 ms worker's timer "timeout line 3" fires, and continues at line 4 of test; it sends GET /refused to bank, which is down.",
+      "At 900 ms worker reaches its time limit, and continues at line 4 of test; it sends GET /refused to bank, which is down.",
       "At 900 ms worker → bank: GET /refused, which finds its receiver down; the connection is refused by bank.",
       "At 1000 ms bank comes back.",
       "At 1230 ms worker → bank: GET /charge/a → 200 done; worker continues at line 7 of test.",

@@ -48,7 +48,7 @@ test("a lost answer ends in a timeout, which the story names by its line", () =>
     'users  receives GET /7 (call 1) from front  sends 200 (call 1) "Ann" to front',
   );
   expect(storyOf(run)).toContain(
-    'front  timer "timeout line 4 (2)"  continues at line 4 of test  reports page = ["Ann","defaults"], atMs = 200',
+    'front  reaches its time limit  continues at line 4 of test  reports page = ["Ann","defaults"], atMs = 200',
   );
 });
 

@@ -1,4 +1,4 @@
-/** The timers of one node, as timers of the kernel. Each is named after the line that set it, so that stories can tell them apart. */
+/** The timers of one node, as timers of the kernel. Each is named after the line that set it, which readers are not shown. */
 import type { Process } from "./process.ts";
 
 export const timerKinds = ["wait", "interval", "timeout", "store", "fetch"] as const;

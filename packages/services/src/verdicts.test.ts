@@ -343,7 +343,7 @@ test("stories tell only the timeouts that had an effect", () => {
   const { protocol, nodes } = servicesIn(code, properties);
   const { story } = shrink(simulate(protocol, { nodes, model }));
   for (const text of [story, judged(code, { workload: null }, properties).text])
-    expect(text.match(/timeout line \d/g)).toEqual(["timeout line 3"]);
+    expect(text.match(/.*reaches its time limit.*/g)).toEqual([expect.stringContaining("line 3 of test")]);
 });
 
 test("a verdict tells both calls that changed a fact, but not how a client found the entry", () => {

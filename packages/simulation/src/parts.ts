@@ -56,7 +56,7 @@ export {
 export { CONNECT_TIMEOUT_MS, type ConnectionEnd } from "./engine/live/connections.ts";
 export { type LiveRun, liveRun, type NodeReports } from "./engine/live/live-run.ts";
 export { describeServices, factGapsIn } from "./sweep/facts-and-errors.ts";
-export { hiddenTimerText, httpText, isIdleTimer, timerDeedOf } from "./trace/live-story.ts";
+export { httpText, isIdleTimer, serviceTimerText, timerDeedOf, timerKindOf } from "./trace/live-story.ts";
 export type { Untyped } from "./values/untyped.ts";
 export { nameNodes } from "./protocol/node-names.ts";
 export { signaturesIn } from "./protocol/signature.ts";

@@ -3,7 +3,7 @@ import { isInteger, listed, record } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { duration } from "../words/duration.ts";
 import { nodeName } from "../words/message.ts";
-import { cause, sends } from "../words/step-words.ts";
+import { describeCause, sends } from "../words/step-words.ts";
 import { brief } from "../words/visible.ts";
 import { type ForkQuestion, readForkAnswer, type Refusal } from "./fork.ts";
 
@@ -125,6 +125,6 @@ const counted = ({ failed, of }: Share) => `${failed} of ${of}`;
 function happening(execution: Execution, event: number): string {
   const step = execution.events[event];
   if (step === undefined || event < (execution.carried ?? 0)) return "";
-  const actions = listed([cause(execution, step), ...sends(execution, event)]);
+  const actions = listed([describeCause(execution, event), ...sends(execution, event)]);
   return `: at ${duration(step.at)}, ${nodeName(execution, step.node)} ${actions}`;
 }

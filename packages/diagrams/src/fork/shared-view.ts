@@ -5,7 +5,7 @@ import { grouped } from "../shown/numbers.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { duration } from "../words/duration.ts";
 import { inspect } from "../words/inspect.ts";
-import { cause } from "../words/step-words.ts";
+import { describeCause } from "../words/step-words.ts";
 import { brief } from "../words/visible.ts";
 
 type Runs = readonly [Execution, Execution];
@@ -31,8 +31,9 @@ export function sharedViewSentence(runs: Runs, names: readonly [string, string],
     const steps = same === 1 ? "its only step is" : `all its ${grouped(same)} steps are`;
     return `${name} cannot distinguish the two runs: ${steps} the same in both.${cut}`;
   }
-  const steps = [runs[0].events[parting.a ?? -1], runs[1].events[parting.b ?? -1]];
-  const causes = steps.map((step, run) => step && cause(runs[run]!, step));
+  const events = [parting.a ?? -1, parting.b ?? -1];
+  const steps = events.map((event, run) => runs[run]!.events[event]);
+  const causes = steps.map((step, run) => step && describeCause(runs[run]!, events[run]!));
   const [first, second] = steps.map((step, run) => {
     if (step === undefined) return `In ${names[run]}, ${name} took no further step.`;
     const state =

@@ -1,5 +1,5 @@
 import { cutLabels } from "../words/cut.ts";
-import { broken, timerName } from "../words/step-words.ts";
+import { broken, labelTimer } from "../words/step-words.ts";
 import type { Label, Point, RoleMark } from "./drawing.ts";
 import { place } from "./frame.ts";
 import { type Layout, layoutWording } from "./layout.ts";
@@ -139,10 +139,11 @@ export function timerCandidates(
   return rails.flatMap((rail, i): LabelCandidate[] => {
     const timer = execution.timers[rail.timer];
     if (timer === undefined || execution.events[timer.firedBy ?? -1] === undefined) return [];
-    const key = `${timer.node} ${timer.name}`;
+    const label = labelTimer(execution, timer);
+    const key = `${timer.node} ${label}`;
     if (named.has(key)) return [];
     named.add(key);
-    const texts = [timerName(timer.name)];
+    const texts = [label];
     const fired = timer.firedBy ?? -1;
     const mark = place(frame, spots.along[fired]!, spots.across[fired]!);
     const places = [...lines.slice(i, i + 1), [mark]];

@@ -2,7 +2,7 @@ import { once } from "@lightcone/base";
 import type { Execution, ExecutionTimer } from "@lightcone/simulation";
 import { duration } from "../words/duration.ts";
 import { nodeName } from "../words/message.ts";
-import { timerName } from "../words/step-words.ts";
+import { labelTimer } from "../words/step-words.ts";
 import type { TimerMark, TimerOutcome } from "./drawing.ts";
 import { type Frame, OVERHANG, place } from "./frame.ts";
 import type { Layout } from "./layout.ts";
@@ -89,5 +89,5 @@ function titleOf(
     pending: `would have fired at ${duration(timer.dueAt)}, after the end`,
     canceled: `was canceled before ${duration(timer.dueAt)}`,
   };
-  return `Timer ${timerName(timer.name)} of ${nodeName(execution, timer.node)}, set at ${duration(timer.setAt)}, ${fate[outcome]}.`;
+  return `Timer ${labelTimer(execution, timer)} of ${nodeName(execution, timer.node)}, set at ${duration(timer.setAt)}, ${fate[outcome]}.`;
 }

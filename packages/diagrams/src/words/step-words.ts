@@ -1,12 +1,13 @@
 import { listed } from "@lightcone/base";
-import type { Execution, ExecutionEvent, Fate } from "@lightcone/simulation";
-import { linksOf, resumedAtIn, timerDeedOf } from "@lightcone/simulation/parts";
+import type { Execution, ExecutionTimer, Fate } from "@lightcone/simulation";
+import { linksOf, resumedAtIn, timerDeedOf, timerKindOf } from "@lightcone/simulation/parts";
 import { duration } from "./duration.ts";
 import { messageAt, nodeName } from "./message.ts";
 import { brief } from "./visible.ts";
 
 /** Why a step happened, without its time and node: "received Ack from A (sent at 100 ms, 53 ms under way)". */
-export function cause(execution: Execution, { kind, at, timer, setBy, envelope }: ExecutionEvent): string {
+export function describeCause(execution: Execution, event: number): string {
+  const { kind, at, timer, setBy, envelope } = execution.events[event]!;
   switch (kind) {
     case "start":
       return "started";
@@ -19,6 +20,8 @@ export function cause(execution: Execution, { kind, at, timer, setBy, envelope }
     case "pause":
       return "paused";
     case "timer": {
+      const ofService = timerDeedOf(execution, event);
+      if (ofService !== null) return ofService;
       const setAt =
         setBy === undefined || setBy < (execution.carried ?? 0) ? undefined : execution.events[setBy]?.at;
       return `saw its timer ${timerName(timer)} fire${setAt === undefined ? "" : ` (set at ${duration(setAt)})`}`;
@@ -32,10 +35,6 @@ export function cause(execution: Execution, { kind, at, timer, setBy, envelope }
     }
   }
 }
-
-/** The same for readers. The name of a service's timer is a line, which may be in code that they cannot see. */
-export const describeCause = (execution: Execution, event: number): string =>
-  timerDeedOf(execution, event) ?? cause(execution, execution.events[event]!);
 
 export const isOfService = ({ events, states }: Execution, event: number): boolean =>
   resumedAtIn(states[events[event]!.after]) !== undefined;
@@ -76,6 +75,12 @@ export function broken(execution: Execution, event: number): string[] {
   return (linksOf(execution).violations[event] ?? []).map((index) =>
     brief(execution.violations[index]?.property ?? "", 120),
   );
+}
+
+/** What a picture calls a timer: by its name, or in a service by its kind. */
+export function labelTimer({ events, states }: Execution, { name, setBy }: ExecutionTimer): string {
+  const isService = resumedAtIn(states[events[setBy]?.after ?? -1]) !== undefined;
+  return timerName(isService ? timerKindOf(name) : name);
 }
 
 export function timerName(name: string | undefined): string {

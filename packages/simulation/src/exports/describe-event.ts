@@ -1,4 +1,6 @@
+import { resumedAtIn } from "../protocol/live.ts";
 import type { EventKind, Execution, ExecutionEvent, Value } from "../trace/execution.ts";
+import { serviceTimerText } from "../trace/live-story.ts";
 
 type Words = (event: ExecutionEvent, execution: Execution) => string;
 
@@ -9,7 +11,8 @@ const words: { readonly [Kind in EventKind]: Words } = {
     const { from, message } = envelopes[envelope!]!;
     return `receives ${describeMessage(messages[message]!)} from ${nodes[from]}`;
   },
-  timer: ({ timer }) => `timer ${timer}`,
+  timer: ({ timer, after }, { states }) =>
+    resumedAtIn(states[after]) === undefined ? `timer ${timer}` : serviceTimerText(timer!),
   crash: () => "crashes",
   restart: () => "restarts",
   sync: () => "has written to disk",

@@ -16,11 +16,15 @@ export function httpText(message: unknown): string | null {
   return typeof body === "string" && body !== "" ? `${head} ${body}` : head;
 }
 
-/** What happens to a node at a timer that its code did not set; null for its own timers. */
-export function hiddenTimerText(name: string): string | null {
+/** The name of a service's timer without its line, which may be in code that the reader cannot see. */
+export const timerKindOf = (name: string): string => name.replace(/( line \d+)?( \(\d+\))?$/, "");
+
+/** What happens to a service at one of its timers. */
+export function serviceTimerText(name: string): string {
   if (readConnectionEnd(name)) return `finds its connection ${name}`;
   if (name.startsWith("fetch")) return "gives up on a call at Node's time limit";
-  return name.startsWith("store") ? "hears from its store" : null;
+  if (name.startsWith("store")) return "hears from its store";
+  return name.startsWith("timeout") ? "reaches its time limit" : "goes on after a wait";
 }
 
 /** The caption of a service's timer, in the past tense and without the node. Null for any other event. */

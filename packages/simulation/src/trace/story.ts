@@ -1,7 +1,7 @@
 import { resumedAtIn } from "../protocol/live.ts";
 import type { Run } from "../runs/run.ts";
 import { refuseExtraOptions } from "../values/options.ts";
-import { hiddenTimerText, httpText, liveDeeds } from "./live-story.ts";
+import { httpText, liveDeeds, serviceTimerText } from "./live-story.ts";
 import { fates, type Trace } from "./trace.ts";
 
 /**
@@ -50,7 +50,7 @@ function causeOf(trace: Trace, names: readonly string[], event: number, isLive: 
     case "message":
       return `receives ${messageText(envelopes.message[record], isLive)} from ${names[envelopes.from.at(record)]}`;
     case "timer":
-      return (isLive && hiddenTimerText(timers.name[record]!)) || `timer "${timers.name[record]}"`;
+      return isLive ? serviceTimerText(timers.name[record]!) : `timer "${timers.name[record]}"`;
     case "crash":
       return "crashes";
     case "start":

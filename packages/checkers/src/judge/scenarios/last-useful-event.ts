@@ -69,8 +69,11 @@ const differ = (a: unknown, b: unknown): boolean => a !== b && JSON.stringify(a)
 function causeOf({ trace, names }: Run, event: number, supplied: readonly string[]): string {
   const { envelopes, timers } = trace;
   const record = trace.events.record.at(event);
-  if (trace.happening(event) === "timer")
-    return supplied.includes(timers.name[record]!) ? "" : ` on its timer "${timers.name[record]}"`;
+  if (trace.happening(event) === "timer") {
+    if (supplied.includes(timers.name[record]!)) return "";
+    const isService = resumedAtIn(trace.events.state[event]) !== undefined;
+    return isService ? " on a timer" : ` on its timer "${timers.name[record]}"`;
+  }
   const { type } = envelopes.message[record] as { readonly type: string };
   return supplied.includes(type) ? "" : ` on ${type} from ${names[envelopes.from.at(record)]}`;
 }

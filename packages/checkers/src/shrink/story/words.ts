@@ -1,6 +1,6 @@
 import { cutText, listed } from "@lightcone/base";
 import type { Execution, ExecutionEvent, Value } from "@lightcone/simulation";
-import { hiddenTimerText, httpText, isRecord, resumedAtIn } from "@lightcone/simulation/parts";
+import { httpText, isRecord, resumedAtIn, serviceTimerText } from "@lightcone/simulation/parts";
 
 /** The nodes on one side of a partition, by their indexes in `nodes`. */
 export const sideWords = (side: readonly number[], nodes: readonly string[]): string =>
@@ -48,13 +48,13 @@ export function messageWords(message: Value): string {
   return Object.keys(rest).length > 0 ? `${type} ${JSON.stringify(rest)}` : type;
 }
 
-/** An event in which a timer fires. The simulator's own timers in a service are told by what they mean. */
+/** An event in which a timer fires. The timers of a service are told by what they mean. */
 export function firingWords(
   { nodes, states }: Execution,
   { node, timer = "", after }: ExecutionEvent,
 ): string {
-  const meaning = resumedAtIn(states[after]) === undefined ? null : hiddenTimerText(timer);
-  return meaning === null ? `${nodes[node]}'s timer "${timer}" fires` : `${nodes[node]} ${meaning}`;
+  const isService = resumedAtIn(states[after]) !== undefined;
+  return isService ? `${nodes[node]} ${serviceTimerText(timer)}` : `${nodes[node]}'s timer "${timer}" fires`;
 }
 
 /** Explains an event in which a service receives a duplicate, which TCP alone never delivers. */
