@@ -24,11 +24,18 @@ export type DrillNote<Picture = DrillPicture> = { readonly text: string; readonl
 
 const kinds = ["number", "numbers", "word", "set", "choice", "choices", "order"] as const;
 
+export const mostDecimals = 12;
+
+export const isDecimals: Predicate = (value) =>
+  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= mostDecimals;
+
 export type DrillField = {
   readonly name: string;
   readonly kind: (typeof kinds)[number];
   readonly label: string;
   readonly unit: string | null;
+  /** The least number of decimal places with which the key is shown. */
+  readonly decimals?: number;
   /** Empty if the reader types the answer. */
   readonly options: readonly string[];
 };
@@ -168,6 +175,7 @@ export const isDrillVariant = (value: unknown): value is DrillVariant =>
         kind: among(...kinds),
         label: isText,
         unit: orNull(isText),
+        decimals: orAbsent(isDecimals),
         options: listOf(isText),
       }),
     ),

@@ -129,6 +129,7 @@ test.each([
   [/No reader can enter "NaN"/, (key) => field.number({ label, key: key > 80 ? NaN : key })],
   [/prints "undefined" in variant 1/, (key) => field.number({ label: `Votes for ${options[99]}`, key })],
   [/explains nothing/, (key) => field.number({ label, key, explain: () => "" })],
+  [/give a whole number from 0 to 12/, (key) => field.number({ label, key, decimals: 0.1 })],
   [/did you mean "tolerance"/, (key) => field.number({ label, key, tolerence: 1 })],
 ])("a survey finds %s", (flaw, fieldFor) => {
   const drill = drillOf((random) => {

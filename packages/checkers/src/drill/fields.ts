@@ -1,7 +1,7 @@
 import { answerMessages, type Translation, translator } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
-import type { DrillAnswer, DrillField } from "./data.ts";
+import { type DrillAnswer, type DrillField, isDecimals, mostDecimals } from "./data.ts";
 import { advise, type Reading, readNumber, readNumbers, tidy, type Words } from "./read-typed.ts";
 import { readSet, readWord } from "./read-words.ts";
 
@@ -44,9 +44,19 @@ type Listed<Value> = Common<Value> & { readonly options: Texts };
  * field.number({ label: "Timeout", unit: "ms", key: 1500 }).read("1,5 s");
  */
 export const field = {
-  /** A number. It may differ from the key by `tolerance`. Units of time are converted. */
-  number(given: Common<number> & { readonly unit?: string; readonly tolerance?: number }): Field<number> {
-    const { key, tolerance = 0 } = given;
+  /** A number. It may differ from the key by `tolerance`. Units of time are converted. The key is shown with at least `decimals` places. */
+  number(
+    given: Common<number> & {
+      readonly unit?: string;
+      readonly tolerance?: number;
+      readonly decimals?: number;
+    },
+  ): Field<number> {
+    const { key, tolerance = 0, decimals = 0 } = given;
+    if (!isDecimals(decimals))
+      throw new Mistake(
+        `The decimals of "${given.label}" are ${decimals}: give a whole number from 0 to ${mostDecimals}.`,
+      );
     return fieldOf("number", given, {
       entry: String(tidy(key)),
       read: typed((text, t) => readNumber(text, given, t)),
@@ -107,7 +117,7 @@ export const field = {
 };
 
 const ownKeys: Readonly<Record<DrillField["kind"], Texts>> = {
-  number: ["unit", "tolerance"],
+  number: ["unit", "tolerance", "decimals"],
   numbers: [],
   word: [],
   set: [],
@@ -118,11 +128,11 @@ const ownKeys: Readonly<Record<DrillField["kind"], Texts>> = {
 
 function fieldOf<Value>(
   kind: DrillField["kind"],
-  given: Common<Value> & { readonly unit?: string; readonly options?: Texts },
+  given: Common<Value> & { readonly unit?: string; readonly decimals?: number; readonly options?: Texts },
   { entry, read, accepts }: Pick<Field<Value>, "entry" | "accepts"> & { readonly read: Reader<Value> },
 ): Field<Value> {
   checkedOptions(`field.${kind}`, given, ["label", "key", "accepts", "explain", ...ownKeys[kind]]);
-  const { label, unit = null, options = [] } = given;
+  const { label, unit = null, decimals, options = [] } = given;
   if (!label) throw new Mistake(`field.${kind} has no label: say in a few words what it asks for.`);
   if (ownKeys[kind].includes("options") && (options.length < 2 || !isAmong(options, options)))
     throw new Mistake(
@@ -134,7 +144,7 @@ function fieldOf<Value>(
       `No reader can enter ${JSON.stringify(entry)}, the key of "${label}": give ${options.length > 0 ? `a key from the options ${JSON.stringify(options)}` : "a key that fits the field"}.`,
     );
   return {
-    form: { kind, label, unit, options },
+    form: { kind, label, unit, options, ...(decimals && { decimals }) },
     entry,
     hasOtherAnswers: given.accepts !== undefined,
     read: (text, translation) => read(text, translator(answerMessages, translation)),

@@ -12,3 +12,12 @@ test.each([
   const variant = { fields: [{ kind, name: "only" }], key: { only } };
   expect(keyIn({ lang, dir: "ltr", areas: {} }, variant)).toEqual({ only: shown });
 });
+
+test.each([
+  ["en", "83", "83.0"],
+  ["de", "83", "83,0"],
+  ["en", "83.25", "83.25"],
+])("in %s, the key %s with one decimal is %s", (lang, only, shown) => {
+  const variant = { fields: [{ kind: "number", name: "only", decimals: 1 }], key: { only } };
+  expect(keyIn({ lang, dir: "ltr", areas: {} }, variant)).toEqual({ only: shown });
+});

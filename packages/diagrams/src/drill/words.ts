@@ -13,10 +13,19 @@ export function keyIn(translation: Translation | undefined, { fields, key }: Dri
   const t = translator(answerMessages, translation);
   const none = t.isMissing("none") ? "∅" : t("none");
   const translated = { ...key };
-  for (const { kind, name } of fields) {
+  for (const { kind, name, decimals = 0 } of fields) {
     if (kind === "set" && key[name] === "none") translated[name] = none;
-    if (kind === "number" && /^-?\d+\.\d+$/.test(String(key[name])))
-      translated[name] = numberIn(translation?.lang ?? "en", Number(key[name]), false);
+    if (kind === "number")
+      translated[name] = formatKey(translation?.lang ?? "en", String(key[name]), decimals);
   }
   return translated;
+}
+
+/** Zeros fill the places, and no digit is dropped: a rounded key could be a wrong answer. */
+function formatKey(language: string, key: string, decimals: number): string {
+  const [, whole, given = ""] = /^(-?\d+)(?:\.(\d+))?$/.exec(key) ?? [];
+  const fraction = given.padEnd(decimals, "0");
+  if (whole === undefined || fraction === "") return key;
+  const decimalSign = numberIn(language, 0.5, false).slice(1, -1);
+  return whole + decimalSign + fraction;
 }

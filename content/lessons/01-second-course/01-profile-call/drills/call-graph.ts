@@ -94,7 +94,7 @@ export default defineDrill((random) => {
   const percents = needed.map(successOf);
   const availability =
     (doubled ? `Both replicas of ${doubled.name} fail in ${100 - successOf(doubled)}% of the calls. ` : "") +
-    `The page needs ${listed(namesOf(needed))}, in parallel or not: ${percents.join("% × ")}% ≈ ${product(percents)}%.`;
+    `The page needs ${listed(namesOf(needed))}, in parallel or not: ${percents.join("% × ")}% ≈ ${product(percents).toFixed(1)}%.`;
   return {
     question:
       "A page makes these five calls, and waits for all of them. Each starts as soon as all calls that point to it have ended. " +
@@ -123,6 +123,7 @@ export default defineDrill((random) => {
         unit: "%",
         key: product(percents),
         tolerance: 0.1,
+        decimals: 1,
         explain(given) {
           const slips: [number, string][] = [
             [
