@@ -68,6 +68,7 @@ showPage("lecture", (slug) => (
               <li id="fn-2">For two crashes.</li>
             </ol>
           </section>
+          <p className="attribution">From Lightcone.</p>
         </div>
       </Notebook>
     </article>

@@ -28,6 +28,14 @@ test("the first slide announces only the title", async () => {
   await see(page.locator(".lc-slide-bar [role=status] .lc-unseen")).toHaveText(`: ${title}`);
 });
 
+test("the credit of a reused lesson is on the title slide, and not on the last one", async () => {
+  const page = await present("title");
+  await see(page.locator(".attribution")).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press("End");
+  await see(page.getByText("Five are usual.")).toBeVisible();
+  await see(page.locator(".attribution")).toBeHidden();
+});
+
 test("a short proof shares the slide of its theorem, and all addresses still work", async () => {
   const page = await present("overlap.3");
   expect(await linesOn(page)).toEqual(["Two majorities overlap.", "Proof", "Count their nodes."]);

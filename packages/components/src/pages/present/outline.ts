@@ -45,7 +45,7 @@ const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure, .lc-not-
 const drawing = ".lc-own";
 const asides = "[data-slide=skip], [data-slide=notes]";
 const leftOut = `[hidden], [popover], script, style, link, :is(a, span, div, p):empty,
-  .lc-sidenote, .lc-references, h2:has(+ .lc-references), [data-footnotes], .lesson-ending, .extras-start`;
+  .lc-sidenote, .lc-references, h2:has(+ .lc-references), [data-footnotes], .lesson-ending, .extras-start, .attribution`;
 
 export function outline(lesson: Element, data: Lesson): Slide[] {
   const text = blocksIn(lesson.querySelector(".prose")!);
@@ -53,7 +53,8 @@ export function outline(lesson: Element, data: Lesson): Slide[] {
     if (cell !== null) moveBefore(text, questionAnchor(id), cellAnchor(cell));
   const blocks = text.filter((block) => !block.matches(asides));
   const head = lesson.querySelector(".lesson-head")!;
-  const drafts: Draft[] = [{ id: "title", view: "title", title: null, blocks: [head] }];
+  const credit = lesson.querySelectorAll(".prose > .attribution");
+  const drafts: Draft[] = [{ id: "title", view: "title", title: null, blocks: [head, ...credit] }];
   for (const section of runs(blocks, startsSection))
     drafts.push(...slidesOfSection(section, head.querySelector("h1")));
   const slides = withoutBareHeadings(withShortProofs(numbered(drafts)), blocks);
@@ -264,7 +265,7 @@ function foldsIn(block: Element): Element[] {
 /** The teacher tells the story between the cells. Definitions, pictures and lead-ins stay on the slides. */
 function isSpoken(block: Element, next: Element | undefined): boolean {
   if (block.matches(".lc-experiment > .lc-box-title")) return true;
-  if (!block.matches("p:not(.lc-ask, .attribution)") || markedSlideOf(block) !== null) return false;
+  if (!block.matches("p:not(.lc-ask)") || markedSlideOf(block) !== null) return false;
   const leadsIn = next?.matches("ul, ol, blockquote, .katex-display") && isLeadIn(block);
   const defines = [...block.querySelectorAll("strong")].some(({ textContent }) => !buttons.test(textContent));
   return !leadsIn && !defines && !next?.matches(".lc-quiz") && !block.querySelector("img, .katex-display");
