@@ -63,6 +63,7 @@ export const cellMessages = {
     outOfDate: "Out of date",
     update: "Update it",
     name: "Cell: {name}",
+    numbered: "Cell {number}",
     rulesOfGame: "This cell has the rules of the game. The code that it runs is in {cell}.",
     code: "Code",
     editorLoading: "The editor is loading…",

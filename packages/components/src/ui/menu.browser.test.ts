@@ -26,7 +26,7 @@ const focused = () =>
     return activeElement?.getAttribute("aria-label") ?? activeElement?.textContent ?? "";
   });
 const menu = () => cell.root.getByRole("menu");
-const more = () => cell.root.getByRole("button", { name: "More actions for vote" });
+const more = () => cell.root.getByRole("button", { name: "More actions for Cell 2" });
 
 async function press(...keys: readonly string[]) {
   for (const key of keys) await page.keyboard.press(key);
@@ -44,7 +44,7 @@ describe("the menu", () => {
   test("opens with arrow keys, Enter and Space, at the first or last item", { tags: "deep" }, async () => {
     expect(await press("ArrowDown")).toBe("Compare with the lesson’s code");
     await expect.poll(() => more().getAttribute("aria-expanded")).toBe("true");
-    expect(await press("Escape")).toBe("More actions for vote");
+    expect(await press("Escape")).toBe("More actions for Cell 2");
     await expect.poll(() => more().getAttribute("aria-expanded")).toBe("false");
     expect(await press("ArrowUp")).toBe("Show the source of imported packages");
     expect(await press("Escape", "Enter")).toBe("Compare with the lesson’s code");
@@ -79,7 +79,7 @@ describe("the menu", () => {
   });
 
   test("goes back to its button with Shift+Tab", { tags: "deep" }, async () => {
-    expect(await press("ArrowDown", "Shift+Tab")).toBe("More actions for vote");
+    expect(await press("ArrowDown", "Shift+Tab")).toBe("More actions for Cell 2");
     await expect.poll(() => menu().count()).toBe(0);
   });
 
@@ -89,7 +89,7 @@ describe("the menu", () => {
     await expect.poll(focused).toContain("Your version and the lesson’s code");
     await expect.poll(() => cell.panel.textContent()).toContain("1 line added, 3 lines removed.");
     await press("Escape");
-    await expect.poll(focused).toBe("More actions for vote");
+    await expect.poll(focused).toBe("More actions for Cell 2");
     await expect.poll(() => cell.panel.count()).toBe(0);
   });
 
@@ -112,7 +112,7 @@ test("the focus stays in the cell when the focused element disappears", { tags: 
   await cell.write("const votes = 8;");
   await page.goto(`/?changed&what=${name}`);
   await cell.button("Keep mine").click();
-  await expect.poll(focused).toBe("More actions for vote");
+  await expect.poll(focused).toBe("More actions for Cell 2");
 });
 
 /** The problems that axe finds in the cell and at the end of the lesson. */

@@ -315,6 +315,7 @@ export const examples: Notes = {
   "Seed: previous": ["cell.previousSeed"],
   "Seed: next": ["cell.nextSeed"],
   "Cell: The server": ["cell.name"],
+  "Cell 3": ["cell.numbered"],
   "Code of The server": ["editing.codeOf"],
   "Code of The client": ["cell.editorLabel"],
   "Result of The game": ["editing.resultOf"],

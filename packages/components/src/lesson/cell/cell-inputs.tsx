@@ -1,6 +1,7 @@
 import { cellMessages } from "@lightcone/base";
 import type { ReactNode } from "react";
 import { isLesson } from "../../session/session.ts";
+import { useCellTitles } from "../../ui/page/cell-titles.ts";
 import { useCells } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
@@ -15,6 +16,7 @@ type CellInputsProps = {
 export function CellInputs({ id, onUse, children }: CellInputsProps) {
   const t = useMessages(cellMessages);
   const { session } = useCells(null);
+  const name = useCellTitles()(id);
   const cell = session.cells().find((candidate) => candidate.id === id);
   // In a notebook, the sandbox waits for Run.
   const prepare = isLesson(session) && !cell?.recordsChoices ? session.prepare : undefined;
@@ -23,7 +25,7 @@ export function CellInputs({ id, onUse, children }: CellInputsProps) {
       className="lc-controls"
       translate="yes"
       role="group"
-      {...t.label("inputsOf", { name: cell?.title ?? id })}
+      {...t.label("inputsOf", { name })}
       onPointerEnter={prepare}
       onPointerDown={() => onUse(true)}
       onFocus={() => {

@@ -1,5 +1,6 @@
 import { useContext, useState, type ReactNode, type RefObject } from "react";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
+import { useCellTitles } from "../../ui/page/cell-titles.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { closeHelp } from "../../ui/stuck/use-stuck.ts";
 import { isEdited, isOutdated } from "../../session/saved-work/cell-work.ts";
@@ -12,7 +13,7 @@ import { CellPanel, Notices, UsedAnswers } from "./notices.tsx";
 export function useCellTools(id: string, root: RefObject<HTMLElement | null>) {
   const { session, state } = useCourseCode(id);
   const cell = state.cells[id]!;
-  const name = session.cells().find((candidate) => candidate.id === id)?.title ?? id;
+  const name = useCellTitles(id)(id);
   const [panel, setPanel] = useState<PanelOf | null>(null);
   const focus = (selector: string) => root.current?.querySelector<HTMLElement>(selector)?.focus();
   const choose = (text: Text) => session.savedWork.choose(id, text);

@@ -26,6 +26,13 @@ describe("the served page", () => {
     expect(html).toContain(">recorded<");
   });
 
+  test("names an untitled cell by its number, and not by its id", () => {
+    const html = withOutputs();
+    expect(html).toContain('aria-label="Cell 2"');
+    expect(html).toContain('aria-label="More actions for Cell 2"');
+    expect(html).not.toMatch(/aria-label="[^"]*\bsum\b/);
+  });
+
   test("shows the output first if the code is folded", () => {
     const html = renderToString(
       <Notebook lesson={{ slug: "lesson", cells }} urls={urls} tellsOfWork={false}>
@@ -67,7 +74,7 @@ describe("the served page", () => {
         </Cell>
       </Notebook>,
     );
-    expect(html).toMatch(/a \+ .*>Run<.*<figure.*42.*aria-label="Inputs of sum".*an input.*<\/figure>/s);
+    expect(html).toMatch(/a \+ .*>Run<.*<figure.*42.*aria-label="Inputs of Cell 2".*an input.*<\/figure>/s);
   });
 
   const scene = { kind: "shown", caption: null, shown: { type: "execution", data: greeting } };

@@ -144,7 +144,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
       {isInRound && <RepairTask text={attack.game.task ?? ""} />}
       <Code
         id={id}
-        name={name}
+        name={title ?? id}
         imports={imports}
         fold={hasFold ? fold : undefined}
         onLeave={() => focus(".lc-run")}
@@ -193,7 +193,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
         data-joined={followsItsExercise(state, session.cells(), id) || undefined}
         data-second-round={isInRound || undefined}
         data-beside={isBeside || undefined}
-        aria-label={t("name", { name })}
+        aria-label={title === null ? name : t("name", { name })}
         aria-busy={cell.run.phase === "running"}
         onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
         onKeyDown={(event) => onCellKey(event, actions)}

@@ -4,6 +4,7 @@ import { lessonIn } from "../../session/session.ts";
 import { foldedCellsUsedBy } from "../../session/setup-cells.ts";
 import { Label } from "../../ui/label.tsx";
 import { cellAnchor } from "../../ui/page/anchors.ts";
+import { useCellTitles } from "../../ui/page/cell-titles.ts";
 import { useNotebook } from "../../ui/page/context.ts";
 import { useTextLanguage, useMessages } from "../../ui/page/language.tsx";
 
@@ -12,6 +13,7 @@ export function UsedCells({ id }: { readonly id: string }) {
   const t = useMessages(cellMessages);
   const lesson = lessonIn(useNotebook(null).session);
   const language = useTextLanguage();
+  const titleOf = useCellTitles();
   const used = lesson === null ? [] : foldedCellsUsedBy(lesson, id);
   if (used.length === 0) return null;
   return (
@@ -21,7 +23,7 @@ export function UsedCells({ id }: { readonly id: string }) {
         <Fragment key={cell.id}>
           {place > 0 && " · "}
           <a href={`#${cellAnchor(cell.id)}`} onClick={() => unfold(cell.id)} {...language}>
-            <Label text={cell.title ?? cell.id} html={cell.titleHtml} />
+            <Label text={titleOf(cell.id)} html={cell.titleHtml} />
           </a>
         </Fragment>
       ))}

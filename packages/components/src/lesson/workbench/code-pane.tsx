@@ -6,6 +6,7 @@ import { EditorSlot } from "../cell/editor-slot.tsx";
 import { showLine } from "../../ui/page/show-line.ts";
 import type { WantedPlace } from "../../ui/editor.ts";
 import { Menu } from "../../ui/menu.tsx";
+import { useCellTitles } from "../../ui/page/cell-titles.ts";
 import { useNotebook } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
@@ -58,14 +59,15 @@ export function CellChoice({ label, cell, onCell }: CellChoiceProps) {
   const cells = useNotebook(null)
     .session.cells()
     .filter(({ id }) => parseTestId(id) === null);
+  const titleOf = useCellTitles();
   if (cells.length < 2) return null;
   return (
     <label className="lc-cell-choice">
       <span>{label}</span>
       <select value={cell} onChange={({ currentTarget }) => onCell(currentTarget.value)}>
-        {cells.map(({ id, title }) => (
+        {cells.map(({ id }) => (
           <option key={id} value={id}>
-            {title ?? id}
+            {titleOf(id)}
           </option>
         ))}
       </select>
