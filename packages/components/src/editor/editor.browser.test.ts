@@ -87,7 +87,7 @@ describe.each(Object.entries(readers))("in the %s editor", (kind, options) => {
         hint: document.getElementById(described)?.textContent ?? "",
       };
     });
-    expect(label).toContain("Code of use");
+    expect(label).toContain("Code of Cell 2");
     expect(hint).toMatch(/Escape leaves the editor/);
     await page.keyboard.press("Escape");
     await expect.poll(focused).toBe("Run");

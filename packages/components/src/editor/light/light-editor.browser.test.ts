@@ -76,7 +76,7 @@ describe("leaving", () => {
   });
 
   test("has an accessible name", { tags: "deep" }, async () => {
-    await expect.poll(() => area.getAttribute("aria-label")).toBe("Code of vote");
+    await expect.poll(() => area.getAttribute("aria-label")).toBe("Code of Cell 2");
   });
 });
 

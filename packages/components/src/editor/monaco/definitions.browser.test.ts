@@ -217,7 +217,7 @@ describe("right after Monaco has replaced the light editor", () => {
     await cell("use").open();
     await page.keyboard.press(key);
     await page.locator(`${widget} :focus`).press("Escape");
-    await expect.poll(() => page.locator(":focus").getAttribute("aria-label")).toBe("Code of use");
+    await expect.poll(() => page.locator(":focus").getAttribute("aria-label")).toBe("Code of Cell 2");
   });
 });
 

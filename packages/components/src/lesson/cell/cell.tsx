@@ -144,7 +144,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
       {isInRound && <RepairTask text={attack.game.task ?? ""} />}
       <Code
         id={id}
-        name={title ?? id}
+        name={name}
         imports={imports}
         fold={hasFold ? fold : undefined}
         onLeave={() => focus(".lc-run")}

@@ -20,8 +20,8 @@ type CodePaneProps = {
 /** The editor of a workbench, with the choice of a cell and of a place in it. */
 export function CodePane({ cell, wanted, onCell, onLeave }: CodePaneProps) {
   const t = useMessages(editingMessages);
-  const { session, state } = useNotebook(null);
-  const name = session.cells().find(({ id }) => id === cell)?.title ?? cell;
+  const { state } = useNotebook(null);
+  const name = useCellTitles()(cell);
   const source = useDeferredValue(state.cells[cell]!.source);
   const outline = useMemo(() => outlineSource(source), [source]);
   return (
