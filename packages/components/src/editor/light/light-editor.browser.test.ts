@@ -36,6 +36,28 @@ describe("typing", () => {
       .toBe("// first");
   });
 
+  test.each(["\n", "\r\n"])("lines that a keyboard inserts at once are drawn once: %j", async (lineBreak) => {
+    const lines = Array.from({ length: 20 }, (_, place) => `const line${place} = ${place};`);
+    const observer = await area.evaluateHandle((element) => {
+      const seen = { draws: 0 };
+      new MutationObserver(() => seen.draws++).observe(element.previousElementSibling!, { childList: true });
+      return seen;
+    });
+    await area.selectText();
+    await page.keyboard.insertText(lines.join(lineBreak));
+    expect(await copy()).toBe(`${lines.join("\n")}\n`);
+    expect(await observer.jsonValue()).toEqual({ draws: 1 });
+  });
+
+  test("lines that replace more than the selection are drawn too", async () => {
+    await area.evaluate((element: HTMLTextAreaElement) => {
+      element.dispatchEvent(new InputEvent("beforeinput", { data: "1;\n2;" }));
+      element.value = "1;\n2;";
+      element.dispatchEvent(new InputEvent("input"));
+    });
+    await expect.poll(copy).toBe("1;\n2;\n");
+  });
+
   test("a closing brace moves left to the line that it closes", async () => {
     await area.focus();
     await page.keyboard.press(end);

@@ -11,6 +11,7 @@ import {
 import { keepAboveKeyboard, keepCaretInPane, placeOfLetter } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
 import { createFold } from "./fold.ts";
+import { watchText } from "./watch-text.ts";
 import { showFrameAround } from "../frame.ts";
 import { holdLine } from "../hold-line.ts";
 import { spacesReplacedBy } from "../outdent.ts";
@@ -67,7 +68,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
       color(area.value);
     };
     const scroll = () => void (copy.scrollLeft = area.scrollLeft);
-    area.addEventListener("input", () => {
+    const endReporting = watchText(area, () => {
       draw();
       onChange(area.value);
     });
@@ -141,6 +142,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         return { anchor, caret, hasFocus, line, top, scrollLeft, highlighted };
       },
       dispose() {
+        endReporting();
         endWatching();
         fold.dispose();
         frame.remove();
