@@ -8,6 +8,7 @@ const texts = ["One", "Two", "Three"];
 const keys = makeOptionKeys(texts.map((label) => ({ label, isRight: label === "Two" })));
 const parts = [
   { id: "vote", title: "Count the votes" },
+  { id: "majority", title: "Find a majority", isExercise: true },
   { id: "setup", title: null },
   { id: "size", title: "How many must agree?", options: { texts, keys } },
 ];
@@ -16,14 +17,13 @@ const titles = [{ slug: "quorums", formerSlugs: ["majorities"], title: "Quorums"
 function textOf(kind: Dispute["kind"], mine: object, theirs: object) {
   const lesson = "majorities";
   const dispute = { kind, mine: { lesson, ...mine }, theirs: { lesson, ...mine, ...theirs } } as Dispute;
-  const html = renderToString(
-    <DisputeChoice dispute={dispute} titles={titles} isTheirs onTheirs={() => {}} />,
-  );
+  const html = renderToString(<DisputeChoice dispute={dispute} titles={titles} place={0} />);
   return html.replaceAll(/<[^>]*>/g, "");
 }
 
 test.each([
   ["vote", "Cell “Count the votes” of “Quorums”"],
+  ["majority", "Exercise “Find a majority” of “Quorums”"],
   ["setup", "A cell of “Quorums”"],
   ["removed", "Cell “removed” of “Quorums”"],
 ])("a conflict of the cell %s has the title %s", (cell, title) => {

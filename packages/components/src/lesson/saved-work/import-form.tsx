@@ -15,6 +15,7 @@ import type { LessonTitles } from "../../session/saved-work/work-titles.ts";
 import { additionsText, answerName, answerText, cellName } from "./import-words.ts";
 import { loadTitles, readImport } from "./read-import.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { scrollIntoView } from "../../ui/page/scroll.ts";
 
 export type ImportFormProps = {
   readonly file: Blob;
@@ -46,7 +47,6 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
   const title = useId();
   const box = useRef<HTMLElement>(null);
   const [stage, setStage] = useState<Stage>({ at: "reading" });
-  const [theirs, setTheirs] = useState<ReadonlySet<number>>(new Set());
 
   useEffect(() => {
     let isOutdated = false;
@@ -55,9 +55,12 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
     return () => void (isOutdated = true);
     // The functions change when the notebook opens. Looking again then could replace a finished import and its Undo.
   }, [file]);
+  // The form has its height only when the file has been read.
+  useEffect(() => scrollIntoView(box.current), [stage.at]);
 
-  const carryOut = (plan: ImportPlan, kept: Work) => {
-    const changes = importChanges(plan, theirs);
+  const carryOut = (plan: ImportPlan, kept: Work, choices: FormData) => {
+    const theirs = [...choices].filter(([, side]) => side === "theirs").map(([place]) => Number(place));
+    const changes = importChanges(plan, new Set(theirs));
     void change(changes).then((isSaved) =>
       setStage({ at: "imported", isSaved, undo: inverse(kept, changes) }),
     );
@@ -80,7 +83,7 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
         <form
           onSubmit={(event) => {
             event.preventDefault();
-            carryOut(stage.plan, stage.kept);
+            carryOut(stage.plan, stage.kept, new FormData(event.currentTarget));
           }}
         >
           {stage.remarks.map((remark) => (
@@ -88,15 +91,7 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
               {remark}
             </div>
           ))}
-          <Plan
-            plan={stage.plan}
-            titles={stage.titles}
-            theirs={theirs}
-            onTheirs={(place, isTheirs) => {
-              const others = [...theirs].filter((other) => other !== place);
-              setTheirs(new Set(isTheirs ? [...others, place] : others));
-            }}
-          />
+          <Plan plan={stage.plan} titles={stage.titles} />
           <p className="lc-choices">
             <button type="submit" className="lc-button lc-button-main">
               {t.node("importNow")}
@@ -160,11 +155,9 @@ function Problems({ problems, isTechnical }: Refused) {
 type PlanProps = {
   readonly titles: readonly LessonTitles[];
   readonly plan: ImportPlan;
-  readonly theirs: ReadonlySet<number>;
-  readonly onTheirs: (place: number, isTheirs: boolean) => void;
 };
 
-function Plan({ plan, titles, theirs, onTheirs }: PlanProps) {
+function Plan({ plan, titles }: PlanProps) {
   const t = useMessages(restoreMessages);
   const { disputes } = plan;
   return (
@@ -172,13 +165,7 @@ function Plan({ plan, titles, theirs, onTheirs }: PlanProps) {
       <p>{t.marked(additionsText(plan, t))}</p>
       {disputes.length > 0 && <p>{t.node("disputes", { count: { grouped: disputes.length } })}</p>}
       {disputes.map((dispute, place) => (
-        <DisputeChoice
-          key={place}
-          dispute={dispute}
-          titles={titles}
-          isTheirs={theirs.has(place)}
-          onTheirs={(isTheirs) => onTheirs(place, isTheirs)}
-        />
+        <DisputeChoice key={place} dispute={dispute} titles={titles} place={place} />
       ))}
     </>
   );
@@ -187,13 +174,14 @@ function Plan({ plan, titles, theirs, onTheirs }: PlanProps) {
 type DisputeProps = {
   readonly dispute: Dispute;
   readonly titles: readonly LessonTitles[];
-  readonly isTheirs: boolean;
-  readonly onTheirs: (isTheirs: boolean) => void;
+  /** Its index among the disputes, which is also the name of its field in the form. */
+  readonly place: number;
 };
 
-export function DisputeChoice({ dispute, titles, isTheirs, onTheirs }: DisputeProps) {
+/** The form holds the choice, so that a click does not compare the texts of all disputes again. */
+export function DisputeChoice({ dispute, titles, place }: DisputeProps) {
   const t = useMessages(restoreMessages);
-  const group = useId();
+  const [isOpen, setOpen] = useState(false);
   const [title, before, after] =
     dispute.kind === "edit"
       ? [cellName(dispute.mine, t, titles), dispute.mine.source, dispute.theirs.source]
@@ -210,7 +198,7 @@ export function DisputeChoice({ dispute, titles, isTheirs, onTheirs }: DisputePr
       <legend>{title}</legend>
       <p className="lc-choices">
         <label>
-          <input type="radio" name={group} checked={!isTheirs} onChange={() => onTheirs(false)} />
+          <input type="radio" name={String(place)} value="mine" defaultChecked />
           <span>
             {t.node("keepHere")}
             {mine !== null && (
@@ -221,7 +209,7 @@ export function DisputeChoice({ dispute, titles, isTheirs, onTheirs }: DisputePr
           </span>
         </label>
         <label>
-          <input type="radio" name={group} checked={isTheirs} onChange={() => onTheirs(true)} />
+          <input type="radio" name={String(place)} value="theirs" />
           <span>
             {t.node("takeFile")}
             {theirs !== null && (
@@ -233,11 +221,11 @@ export function DisputeChoice({ dispute, titles, isTheirs, onTheirs }: DisputePr
         </label>
       </p>
       {(mine === null || theirs === null) && (
-        <details>
+        <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
           <summary>
             {t.node("fileDifference")} <DiffSize lines={lines} />
           </summary>
-          <DiffView lines={lines} label={title} />
+          {isOpen && <DiffView lines={lines} label={title} />}
         </details>
       )}
     </fieldset>

@@ -148,6 +148,30 @@ describe("a browser that cannot save work", () => {
 });
 
 describe("a file", () => {
+  test("has a choice for each conflict, and draws a difference only when the reader opens it", async () => {
+    const lesson = await openLesson(await newReader());
+    await lesson.cell("vote").write(newVote);
+    await lesson.cell("quorum").write("const quorum = 2;");
+    const downloading = lesson.page.waitForEvent("download");
+    await lesson.page.getByRole("button", { name: "Export all saved work" }).click();
+    const file = await (await downloading).path();
+
+    const { page, cell } = await openLesson(await newReader());
+    await cell("vote").write("const votes = 1;");
+    await cell("quorum").write("const quorum = 1;");
+    await page.locator("input[type=file]").setInputFiles(file);
+    const conflictOf = (id: string) => page.getByRole("group", { name: `Cell “${id}”` }).first();
+    await conflictOf("quorum").getByRole("radio", { name: "Use the one from the file" }).check();
+    await conflictOf("vote").getByRole("radio", { name: "Use the one from the file" }).check();
+    await conflictOf("vote").getByRole("radio", { name: "Keep the one in this browser" }).check();
+    expect(await page.locator(".lc-diff").count()).toBe(0);
+    await conflictOf("quorum").locator("summary").click();
+    expect(await page.locator(".lc-diff ins").textContent()).toBe("+ const quorum = 2;\n");
+    await page.getByRole("button", { name: "Import", exact: true }).click();
+    await expect.poll(() => cell("quorum").code()).toBe("const quorum = 2;");
+    expect(await cell("vote").code()).toBe("const votes = 1;");
+  });
+
   test("moves work to another browser, which asks before it overwrites anything and can undo the import", async () => {
     const lesson = await openLesson(await newReader());
     await lesson.cell("vote").write(newVote);
@@ -168,6 +192,27 @@ describe("a file", () => {
     await form.getByRole("button", { name: "Undo the import" }).click();
     await expect.poll(() => there.cell("vote").code()).toBe("const votes = 1;");
     await expect.poll(() => there.cell("quorum").code()).toContain("const nodes = 5;");
+  });
+
+  test("shows its choice and its button at the bottom of the window", async () => {
+    const { page, cell } = await openLesson(await newReader());
+    await cell("vote").write(newVote);
+    const downloading = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Export all saved work" }).click();
+    const file = await (await downloading).path();
+
+    const there = await openLesson(await newReader());
+    await there.cell("vote").write("const votes = 1;");
+    await there.page.locator(".lc-your-work").evaluate((work) => {
+      work.style.marginBlockStart = "100vh";
+      work.scrollIntoView({ block: "end" });
+    });
+    await there.page.locator("input[type=file]").setInputFiles(file);
+    const form = there.page.getByRole("region", { name: "Import" });
+    await form.getByText("The file and this browser have different versions of your work.").waitFor();
+    const distanceBelowWindow = () =>
+      form.evaluate((panel) => panel.getBoundingClientRect().bottom - innerHeight);
+    await expect.poll(distanceBelowWindow).toBeLessThanOrEqual(0);
   });
 
   test("without saved work is refused with a reason", { tags: "deep" }, async () => {
