@@ -10,8 +10,11 @@ import { inParallel } from "./in-parallel.ts";
 export const isWorthCompressing = (file: string) =>
   /(?<!\boembed)\.(css|html|js|json|svg|ttf|txt|xml)$/.test(file);
 
-/** Brotli's highest quality would take many times as long as `good`, and save only another tenth. `quick` is almost as good. */
-export const qualities = { good: 9, quick: 5 };
+/**
+ * Brotli's next quality takes twice as long as `good`, and saves half a percent. The highest takes many times as long, and saves a
+ * tenth. `quick` is almost as good.
+ */
+export const qualities = { good: 8, quick: 5 };
 
 /** A course has hundreds of these small pages. */
 const embedPage = /(?:^|[\\/])embed[\\/][^\\/]+[\\/][^\\/]+[\\/]index\.html$/;
