@@ -3,7 +3,7 @@
  * The third-party packages of the compiled site's server. Next bundles most of its code, but copies the "externals" of
  * `next.config.mjs` with all their dependencies, in hundreds of small files.
  */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build, transform } from "esbuild";
 import { root } from "./places.mjs";
@@ -11,7 +11,9 @@ import { root } from "./places.mjs";
 /** These packages stay as they are, with their dependencies. The server finds esbuild in the folder of the compiled modules. */
 const kept = ["next", "react", "react-dom", "shiki"];
 
-/** The externals whose entry becomes a bundle. @type {Readonly<Record<string, { entry: string, format: "cjs" | "esm" }>>} */
+/** @typedef {{ entry: string, format: "cjs" | "esm" }} Bundle */
+
+/** The externals whose entry becomes a bundle. @type {Readonly<Record<string, Bundle>>} */
 const bundled = {
   "@retorquere/bibtex-parser": { entry: "dist/esm/index.js", format: "esm" },
   "mdx-bundler": { entry: "dist/index.js", format: "cjs" },
@@ -19,6 +21,9 @@ const bundled = {
 };
 
 const unbundled = [...kept, "esbuild"];
+
+/** Each of these parts of Shiki becomes one module, which contains the packages that only it depends on. */
+const shikiParts = ["@shikijs/core", "@shikijs/engine-javascript"];
 
 /** The names of the third-party packages in a folder. @param {string} folder @returns {string[]} */
 export function packagesIn(folder) {
@@ -32,6 +37,7 @@ export function packagesIn(folder) {
 export function unneededPackages(modules) {
   const needed = new Set(kept.map((name) => join(modules, name)));
   for (const folder of needed) {
+    if (shikiParts.some((name) => folder === join(modules, name))) continue;
     const manifest = join(folder, "package.json");
     if (!existsSync(manifest)) continue; // Next has left it out, because the server does not import it
     for (const name of Object.keys(JSON.parse(readFileSync(manifest, "utf8")).dependencies ?? {})) {
@@ -57,23 +63,48 @@ export async function bundleExternals(folder) {
     const bundle = bundled[name];
     if (bundle === undefined)
       throw new Error(`The server imports ${name}. Keep it or bundle it in server-packages.mjs.`);
-    const { metafile } = await build({
-      entryPoints: [join(root, "node_modules", name, bundle.entry)],
-      outfile: join(folder, copy, bundle.entry),
-      external: unbundled,
-      absWorkingDir: root,
-      bundle: true,
-      minify: true,
-      format: bundle.format,
-      platform: "node",
-      target: "node26",
-      metafile: true,
-      legalComments: "none", // `notices.txt` has all licenses
-      logLevel: "warning",
-    });
-    sources.push(...Object.keys(metafile.inputs));
+    sources.push(...(await bundleEntry(name, join(folder, copy), bundle)));
   }
   return sources;
+}
+
+/**
+ * Bundles the parts of Shiki in place.
+ * @param {string} modules
+ * @returns {Promise<string[]>} The sources of the bundles, from the root of the workspace.
+ */
+export async function bundleShiki(modules) {
+  const sources = [];
+  for (const name of shikiParts) {
+    const copy = join(modules, name);
+    rmSync(join(copy, "dist"), { recursive: true });
+    sources.push(...(await bundleEntry(name, copy, { entry: "dist/index.mjs", format: "esm" })));
+  }
+  return sources;
+}
+
+/**
+ * Replaces the entry in the copy of a package by a bundle, and returns the bundle's sources.
+ * @param {string} name
+ * @param {string} copy
+ * @param {Bundle} bundle
+ */
+async function bundleEntry(name, copy, { entry, format }) {
+  const { metafile } = await build({
+    entryPoints: [join(root, "node_modules", name, entry)],
+    outfile: join(copy, entry),
+    external: unbundled,
+    absWorkingDir: root,
+    bundle: true,
+    minify: true,
+    format,
+    platform: "node",
+    target: "node26",
+    metafile: true,
+    legalComments: "none", // `notices.txt` has all licenses
+    logLevel: "warning",
+  });
+  return Object.keys(metafile.inputs);
 }
 
 /** Removes the comments and the indentation of Next's own modules, a third of their size. Names stay. @param {string} modules */

@@ -7,7 +7,14 @@ import { compiled } from "@lightcone/site-builder/folders";
 import { compressGrammars } from "./compress-grammars.mjs";
 import { emptyForbiddenGrammars } from "./grammars.mjs";
 import { made, root } from "./places.mjs";
-import { bundleExternals, minifyChunks, shrinkNext, unneededPackages } from "./server-packages.mjs";
+import { pruneNext } from "./prune-next.mjs";
+import {
+  bundleExternals,
+  bundleShiki,
+  minifyChunks,
+  shrinkNext,
+  unneededPackages,
+} from "./server-packages.mjs";
 
 /** Files of the compiled site that neither its server nor a browser loads, each with the reason. */
 const unused = [
@@ -52,16 +59,18 @@ export async function copySite() {
     filter: (path) => existsSync(path) && !left.has(path) && isUsed(path),
   });
   await cp(compiled.files, join(made.site, "cells"), { recursive: true, filter: isUsed });
-  await shrinkNext(join(made.site, "node_modules"));
-  const grammars = join(made.site, "node_modules/@shikijs/langs/dist");
+  const modules = join(made.site, "node_modules");
+  const server = join(made.site, relative(compiled.root, compiled.server));
+  pruneNext(modules, server);
+  await shrinkNext(modules);
+  const grammars = join(modules, "@shikijs/langs/dist");
   await emptyForbiddenGrammars(grammars);
   await compressGrammars(grammars);
-  const server = join(made.site, relative(compiled.root, compiled.server));
   await minifyChunks(join(server, ".next/server/chunks"));
   await forgetBuilder(join(server, "server.js"));
   await writeFile(join(server, "package.json"), '{ "type": "module" }\n'); // its exports name files of this repository
   await forgetBuilder(join(server, ".next/required-server-files.json"));
-  return bundleExternals(join(server, ".next/node_modules"));
+  return [...(await bundleExternals(join(server, ".next/node_modules"))), ...(await bundleShiki(modules))];
 }
 
 /** Replaces the folder in which the site was compiled. Nothing reads it there. @param {string} file */
