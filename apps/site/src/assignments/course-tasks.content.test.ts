@@ -10,6 +10,7 @@ test("an import finds the titles of a lesson's exercises, and the texts of its q
   const question = lesson.questions[0]!;
   expect(title).toBe(lesson.title);
   expect(partOf("claim-key").title).toBe(lesson.exercises.find(({ id }) => id === "claim-key")!.title);
+  expect(partOf("claim-key").isExercise).toBe(true);
   expect(partOf(question.id).title).toMatch(/\w+ \w+/);
   expect(partOf(question.id).options!.texts).toHaveLength(question.options.length);
 });

@@ -60,7 +60,8 @@ function listParts(course: ReadCourse, lesson: LessonIR) {
     },
   }));
   return [
-    ...[...lesson.cells, ...lesson.exercises].map(({ id, title }) => ({ id, title: title ?? null })),
+    ...lesson.cells.map(({ id, title }) => ({ id, title: title ?? null })),
+    ...lesson.exercises.map(({ id, title }) => ({ id, title: title ?? null, isExercise: true })),
     ...questions,
     ...(lesson.inputs ?? []).map(({ name, label }) => ({ id: name, title: label })),
   ];

@@ -10,7 +10,7 @@ export const restoreMessages = {
     progress: { one: "{count} solved exercise", other: "{count} solved exercises" },
     games: { one: "{count} result of a game", other: "{count} results of games" },
     readings: { one: "your place in {count} lesson", other: "your place in {count} lessons" },
-    onlyVersions: "The file has only other versions of your work.",
+    onlyVersions: "The file and this browser have different versions of your work. Choose which to use.",
     nothingNew: "The file contains nothing new.",
     disputes: {
       one: "{count} item differs from your saved work in this browser. Code that you do not choose is kept under “Other versions” of its cell.",
@@ -19,6 +19,7 @@ export const restoreMessages = {
     },
     notebook: "One of your notebooks",
     cell: "Cell “{cell}” of “{lesson}”",
+    exercise: "Exercise “{exercise}” of “{lesson}”",
     untitledCell: "A cell of “{lesson}”",
     skipped: "Skipped",
     studentName: "Your name on receipts",

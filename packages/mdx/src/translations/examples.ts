@@ -365,6 +365,7 @@ export const examples: Notes = {
       "restore.readings",
     ],
   "Cell “Count the votes” of “Quorums”": ["restore.cell"],
+  "Exercise “Find a majority” of “Quorums”": ["restore.exercise"],
   "A cell of “Quorums”": ["restore.untitledCell"],
 
   // The pages around lessons

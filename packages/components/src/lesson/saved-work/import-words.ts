@@ -28,6 +28,7 @@ export function cellName({ lesson: slug, cell }: Version, t: Words, titles: Titl
   if (slug === shelfSlug) return t("notebook");
   const { lesson = slug, part } = findTitles(titles, slug, cell);
   if (part?.title === null) return t("untitledCell", { lesson });
+  if (part?.isExercise) return t("exercise", { lesson, exercise: part.title });
   return t("cell", { lesson, cell: part?.title ?? cell });
 }
 

@@ -10,6 +10,7 @@ export type LessonTitles = {
 type TitledPart = {
   readonly id: string;
   readonly title: string | null;
+  readonly isExercise?: boolean;
   /** The texts of a question's options, in the order of the file, and their keys for `followOptions`. */
   readonly options?: { readonly texts: readonly string[]; readonly keys: readonly string[] };
 };
