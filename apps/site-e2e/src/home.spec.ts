@@ -63,6 +63,25 @@ test("an anchor opens its fold, and print shows all folds @quick", async ({ cour
   await expect(stepOfPath).toBeInViewport();
 });
 
+test("Back returns to an open path, and a new visit starts with closed folds @quick", async ({
+  course,
+  page,
+}) => {
+  const step = page.locator(".home-paths li a").first();
+  await course.open("");
+  await page.getByRole("heading", { name: "Paths through the course" }).click();
+  await page.locator(".home-paths .path summary").first().click();
+  await step.click();
+  await expect(page).toHaveURL(/lessons/);
+  await page.goBack();
+  await expect(step).toBeInViewport();
+
+  await course.open();
+  await course.open("");
+  await expect(page.getByRole("radio", { name: "nothing" })).toBeEnabled();
+  await expect(step).toBeHidden();
+});
+
 test("the home page answers a choice while the sandbox is still loading", async ({ course, page }) => {
   await page.route("**/generated/**", () => {});
   await course.open("");

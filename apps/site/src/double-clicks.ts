@@ -1,29 +1,59 @@
 const controls = "a[href], button, input, label, summary, [role=button], [role^=menuitem]";
 
+/** A second click on these controls would undo the first. */
+const toggles = [
+  "summary, [type=checkbox], [popovertarget]",
+  ":is(button, [role=button]):is([aria-expanded], [aria-pressed])",
+  "[data-do=play], [data-do=pause], [data-do=view]", // a scene's buttons that change their words
+].join(", ");
+
 /** In these parts, a redrawn control has the meaning of the one that it replaces, and readers click quickly on purpose. */
 const redrawn = ".lc-scene-time, .monaco-editor";
 
+type Press = {
+  readonly control: Element | null;
+  readonly isInRedrawn: boolean;
+  readonly x: number;
+  readonly y: number;
+};
+
 /**
- * A click can move another control under the pointer, as when a deleted row makes room for the next. The rest of a double click
- * would then act on something that the reader has not chosen, so it is discarded, wherever that happens in the site.
+ * Discards the rest of a double click, anywhere in the site, if it would do what the reader has not chosen. The first click can move
+ * something else under the pointer, as when a deleted row makes room for the next. It can also open a menu, which the second would close.
  */
 export function guardDoubleClicks(view: Window): void {
-  let first: { readonly control: Element | null; readonly x: number; readonly y: number } | null = null;
+  let last: Press | null = null;
+  let isUnintended = false;
 
-  function guard(event: MouseEvent) {
-    const control = findControl(event.target);
-    if (event.detail === 1 && event.type === "mousedown")
-      first = { control, x: event.clientX, y: event.clientY };
-    if (event.detail < 2 || !first?.control || control === null || control === first.control) return;
-    if (control.closest(redrawn) && first.control.closest(redrawn)) return;
-    // A touch screen also counts a quick tap on a neighbor, which the reader has aimed at.
-    if (findControl(view.document.elementFromPoint(first.x, first.y)) === first.control) return;
+  function judge(event: MouseEvent) {
+    const press = readPress(event);
+    isUnintended = event.detail > 1 && last !== null && !isIntended(press, last, view.document);
+    if (!isUnintended) last = press;
+  }
+
+  function discard(event: MouseEvent) {
+    if (!isUnintended || event.detail < 2) return; // a key clicks without a press
     event.preventDefault();
     event.stopImmediatePropagation();
   }
 
-  for (const type of ["mousedown", "click"] as const) view.addEventListener(type, guard, true);
+  view.addEventListener("mousedown", judge, true);
+  for (const type of ["mousedown", "click", "dblclick"] as const) view.addEventListener(type, discard, true);
 }
+
+function isIntended(press: Press, last: Press, page: Document): boolean {
+  if (press.control === last.control) return !press.control?.matches(toggles);
+  if (press.isInRedrawn && last.isInRedrawn) return true;
+  // A touch screen also counts a quick tap on a neighbor, which the reader has aimed at.
+  return findControl(page.elementFromPoint(last.x, last.y)) === last.control;
+}
+
+const readPress = ({ target, clientX, clientY }: MouseEvent): Press => ({
+  control: findControl(target),
+  isInRedrawn: target instanceof Element && target.closest(redrawn) !== null,
+  x: clientX,
+  y: clientY,
+});
 
 /** A label counts as its field. */
 function findControl(target: EventTarget | null): Element | null {
