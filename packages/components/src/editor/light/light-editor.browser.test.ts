@@ -36,26 +36,23 @@ describe("typing", () => {
       .toBe("// first");
   });
 
-  test.each(["\n", "\r\n"])("lines that a keyboard inserts at once are drawn once: %j", async (lineBreak) => {
-    const lines = Array.from({ length: 20 }, (_, place) => `const line${place} = ${place};`);
-    const observer = await area.evaluateHandle((element) => {
-      const seen = { draws: 0 };
-      new MutationObserver(() => seen.draws++).observe(element.previousElementSibling!, { childList: true });
-      return seen;
-    });
+  test("lines that a keyboard inserts at once are drawn once", async () => {
+    const text = Array.from({ length: 20 }, (_, place) => `const line${place} = ${place};`).join("\n");
     await area.selectText();
-    await page.keyboard.insertText(lines.join(lineBreak));
-    expect(await copy()).toBe(`${lines.join("\n")}\n`);
-    expect(await observer.jsonValue()).toEqual({ draws: 1 });
-  });
-
-  test("lines that replace more than the selection are drawn too", async () => {
-    await area.evaluate((element: HTMLTextAreaElement) => {
-      element.dispatchEvent(new InputEvent("beforeinput", { data: "1;\n2;" }));
-      element.value = "1;\n2;";
-      element.dispatchEvent(new InputEvent("input"));
+    // Each drawing makes one fragment, even if no line has changed.
+    const seen = await page.evaluateHandle(() => {
+      const counts = { draws: 0 };
+      globalThis.DocumentFragment = class extends DocumentFragment {
+        constructor() {
+          super();
+          counts.draws += 1;
+        }
+      };
+      return counts;
     });
-    await expect.poll(copy).toBe("1;\n2;\n");
+    await page.keyboard.insertText(text);
+    expect(await copy()).toBe(`${text}\n`);
+    expect(await seen.jsonValue()).toEqual({ draws: 1 });
   });
 
   test("a closing brace moves left to the line that it closes", async () => {

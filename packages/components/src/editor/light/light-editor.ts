@@ -11,7 +11,6 @@ import {
 import { keepAboveKeyboard, keepCaretInPane, placeOfLetter } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
 import { createFold } from "./fold.ts";
-import { watchText } from "./watch-text.ts";
 import { showFrameAround } from "../frame.ts";
 import { holdLine } from "../hold-line.ts";
 import { spacesReplacedBy } from "../outdent.ts";
@@ -63,12 +62,16 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
       highlighted = null;
       for (const line of marked) line.classList.remove("lc-line-shown");
     };
+    let drawnText = "";
     const draw = () => {
       unmark();
-      color(area.value);
+      drawnText = area.value;
+      color(drawnText);
     };
     const scroll = () => void (copy.scrollLeft = area.scrollLeft);
-    const endReporting = watchText(area, () => {
+    area.addEventListener("input", () => {
+      // After a keyboard has inserted several lines at once, Chromium sends an event for each line and each line break.
+      if (area.value === drawnText) return;
       draw();
       onChange(area.value);
     });
@@ -142,7 +145,6 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         return { anchor, caret, hasFocus, line, top, scrollLeft, highlighted };
       },
       dispose() {
-        endReporting();
         endWatching();
         fold.dispose();
         frame.remove();
