@@ -356,3 +356,11 @@ test("an id with a comma names one work if there is one, and otherwise several",
     "error lessons/clocks/lesson.mdx:7 there is no work `c`",
   ]);
 });
+
+test("a cited entry is converted again only after its file has changed", async () => {
+  const citeTitled = async (title: string) =>
+    (await cite(bib(`@article{a, author = {Ann Lee}, title = {${title}}, year = 2001}`), "a")).works[0]!;
+  const first = await citeTitled("Queues");
+  expect((await citeTitled("Queues")).authors).toBe(first.authors);
+  expect((await citeTitled("Logs")).title).toBe("Logs");
+});

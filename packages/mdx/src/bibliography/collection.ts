@@ -1,4 +1,5 @@
 /** The works that a reference manager has exported. There may be thousands, and a course takes only those that it cites. */
+import { once } from "@lightcone/base";
 import type { Work } from "./bibliography.ts";
 import type { CourseFolder } from "../files/course-folder.ts";
 import { decodeFile } from "../files/decode-text.ts";
@@ -44,6 +45,9 @@ const lastRead = new Map<
   string,
   { file: string; bytes: Uint8Array; reading: Promise<Loaded<ExportedFile>> }
 >();
+
+/** Each cited entry takes a few milliseconds more. The entries of an unchanged file are the same objects. */
+const convertOnce = once(workOf);
 
 function readOnce(path: string, file: string, bytes: Uint8Array): Promise<Loaded<ExportedFile>> {
   const last = lastRead.get(path);
@@ -96,7 +100,7 @@ const repeatedIds = (entries: readonly Entry[]) =>
 
 function choose(entries: readonly Entry[], written: Work | undefined): ReturnType<Collection["find"]> {
   const first = entries[0]!;
-  const reading = written ? { work: written, remarks: [] } : workOf(first);
+  const reading = written ? { work: written, remarks: [] } : convertOnce(first);
   if ("mistake" in reading) return { work: null, problem: problemOf(first, reading.mistake) };
   const { work, remarks } = reading;
   const rival = written ? first : entries.find(({ file }) => file !== first.file);
@@ -107,7 +111,7 @@ function choose(entries: readonly Entry[], written: Work | undefined): ReturnTyp
 }
 
 function isSame(entry: Entry, { title, year }: Work): boolean {
-  const reading = workOf(entry);
+  const reading = convertOnce(entry);
   return (
     "work" in reading &&
     reading.work.year === year &&
