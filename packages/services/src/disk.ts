@@ -1,4 +1,6 @@
 /** The store of one node. Its writes form a log, so that a snapshot for the kernel's disk costs the same at any size. */
+import { Mistake } from "@lightcone/simulation";
+import type { Untyped } from "@lightcone/simulation/parts";
 import type { Process } from "./process.ts";
 import { runningIfAny } from "./running.ts";
 import type { Store } from "./types.ts";
@@ -56,20 +58,28 @@ export class Disk {
     this.written = this.log.length;
     this.synced = this.written;
     this.snapshot = kept ?? emptySnapshot;
-    this.store = Object.freeze({
-      get: (key: string) =>
-        this.operate("read", key, () => {
-          const text = this.texts.get(String(key));
-          return text === undefined ? undefined : (JSON.parse(text) as never);
-        }),
-      set: (key: string, value: unknown) =>
-        this.operate("saved", key, () => this.write([String(key), this.textOf(value)])),
-      delete: (key: string) => this.operate("deleted", key, () => this.write([String(key), null])),
-      keys: (prefix = "") =>
-        this.operate("listed the keys", `${prefix}…`, () =>
-          [...this.texts.keys()].filter((key) => key.startsWith(prefix)).sort(),
-        ),
+    this.store = createStore(process.name);
+  }
+
+  get(key: string): Promise<Untyped> {
+    return this.operate("read", key, () => {
+      const text = this.texts.get(String(key));
+      return text === undefined ? undefined : (JSON.parse(text) as unknown);
     });
+  }
+
+  set(key: string, value: unknown): Promise<void> {
+    return this.operate("saved", key, () => this.write([String(key), this.textOf(value)]));
+  }
+
+  delete(key: string): Promise<void> {
+    return this.operate("deleted", key, () => this.write([String(key), null]));
+  }
+
+  keys(prefix: string): Promise<string[]> {
+    return this.operate("listed the keys", `${prefix}…`, () =>
+      [...this.texts.keys()].filter((key) => key.startsWith(prefix)).sort(),
+    );
   }
 
   /** The operations of an event end together, once every earlier write is on disk. So no read returns what a crash could undo. */
@@ -86,10 +96,6 @@ export class Disk {
   }
 
   private operate<Result>(verb: string, key: string, operation: () => Result): Promise<Result> {
-    if (runningIfAny() !== this.process)
-      (runningIfAny() ?? this.process).fail(
-        `this is the store of ${this.process.name}, or of an earlier run. Use the one that your service was given.`,
-      );
     return new SimulatedPromise<Result>((resolve) => {
       const result = operation();
       this.waiting.push(() => {
@@ -126,4 +132,22 @@ export class Disk {
     if (text === null) this.texts.delete(key);
     else this.texts.set(key, text);
   }
+}
+
+/** V8 keeps what async functions have captured until its next full collection, so a store has no link to its run. */
+function createStore(node: string): Store {
+  const findDisk = (): Disk => {
+    const process = runningIfAny();
+    if (process?.disk.store === store) return process.disk;
+    const problem = `this is the store of ${node}, or of an earlier run. Use the one that your service was given.`;
+    if (process === null) throw new Mistake(`At node ${node}: ${problem}`);
+    return process.fail(problem);
+  };
+  const store: Store = Object.freeze({
+    get: (key: string) => findDisk().get(key),
+    set: (key: string, value: unknown) => findDisk().set(key, value),
+    delete: (key: string) => findDisk().delete(key),
+    keys: (prefix = "") => findDisk().keys(prefix),
+  });
+  return store;
 }

@@ -1,14 +1,23 @@
 /** The facts that a node reports. They are copied as JSON, so properties may not read values that JSON loses. */
-import { isRecord } from "@lightcone/simulation/parts";
+import { isRecord, type NodeReports } from "@lightcone/simulation/parts";
 import type { Process } from "./process.ts";
 import { runningIfAny } from "./running.ts";
 
 const reserved = ["waitsFor", "resumedAt"];
 
-export function report(owner: Process, given: unknown, options: unknown): void {
-  const process: Process = runningIfAny() ?? owner;
-  if (process !== owner)
-    process.fail("this `report` belongs to another node. Use the one that your service was given.");
+/** V8 keeps what async functions have captured until its next full collection, so the function has no link to its run. */
+export function createReport(reports: NodeReports): (facts: unknown, options?: unknown) => void {
+  return (facts, options) => {
+    const process = runningIfAny();
+    // A promise from outside the simulation continues after the run, when no property reads facts.
+    if (process === null) return;
+    if (process.reports !== reports)
+      process.fail("this `report` belongs to another node. Use the one that your service was given.");
+    report(process, facts, options);
+  };
+}
+
+export function report(process: Process, given: unknown, options: unknown): void {
   const { reports } = process;
   const isLasting = readLasting(process, options);
   const facts: unknown = typeof given === "function" ? given(earlierFacts(process)) : given;

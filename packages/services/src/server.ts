@@ -3,7 +3,7 @@ import type { Request as ClientRequest } from "@lightcone/simulation";
 import { kindOfOperation } from "@lightcone/simulation/parts";
 import type { Answer, Call } from "./calls.ts";
 import { countError, explained } from "./errors.ts";
-import { report } from "./facts.ts";
+import { createReport } from "./facts.ts";
 import { adviceOnName, isAddressable, nodeAt } from "./hosts.ts";
 import { hasTooLargeHeaders, methods } from "./http-limits.ts";
 import { type Clients, type Incoming, locationOf, redirected } from "./operations.ts";
@@ -33,7 +33,7 @@ export class Server {
       self: process.name,
       peers: process.context.peers,
       store: process.disk.store,
-      report: (facts: unknown, options?: unknown) => report(process, facts, options),
+      report: createReport(process.reports),
     });
     this.started = SimulatedPromise.resolve(process.service.call(undefined, this.context));
     // A failed start is not the error of a request that has waited for it.

@@ -8,19 +8,50 @@ export function generatorAround(node: Node): { before: string; first: string; af
   const isGenerator = node["generator"] === true;
   const hasSuper = uses(node, ({ type }) => type === "Super");
   const self = !isArrow || hasSuper || uses(node, ({ type }) => type === "ThisExpression") ? "this" : "null";
-  const values = !isArrow || uses(node, (one) => nameOf(one) === "arguments") ? "arguments" : "null";
+  const { values, names, before, first } = canPassParameters(node) ? passed(node) : captured(node);
   const call = `return ${helperName}.${isGenerator ? "generate" : "run"}(${self},${values},`;
-  const head = hasSuper ? `{__proto__:${helperName}.above((key)=>super[key]),*steps()` : "function*()";
+  const head = hasSuper ? `{__proto__:${helperName}.above((key)=>super[key]),*steps` : "function*";
+  return {
+    before: `{${before}${call}${head}(${names})`,
+    first,
+    after: `${hasSuper ? "}.steps" : ""})${isGenerator ? asyncGeneratorMark : asyncMark}`,
+  };
+}
+
+/** How a generator gets the parameters: its arguments, its own parameters, and the statements before it and at its start. */
+type Handover = {
+  readonly values: string;
+  readonly names: string;
+  readonly before: string;
+  readonly first: string;
+};
+
+const variablesOf = (node: Node): string[] => (node["params"] as Node[]).flatMap(boundBy);
+
+/** The generator's copies of the parameters would differ from those that `arguments` or a function in a default value sees. */
+const canPassParameters = (node: Node): boolean =>
+  !uses(node, (one) => nameOf(one) === "arguments") &&
+  !(node["params"] as Node[]).some((parameter) => uses(parameter, ({ type }) => /Function|Class/.test(type)));
+
+/** V8 keeps what a generator function has captured until its next full collection. A captured request would keep its whole run. */
+function passed(node: Node): Handover {
+  const names = variablesOf(node).join();
+  return { values: `[${names}]`, names, before: "", first: "" };
+}
+
+function captured(node: Node): Handover {
+  const readsArguments =
+    node.type !== "ArrowFunctionExpression" || uses(node, (one) => nameOf(one) === "arguments");
   // A `var` with the name of a parameter begins with the parameter's value.
   const hoisted = hoistedIn(child(node, "body"));
-  const repeated = (node["params"] as Node[])
-    .flatMap(boundBy)
+  const repeated = variablesOf(node)
     .filter((name) => hoisted.includes(name))
     .join();
   return {
-    before: `{${repeated && `const ${helperName}given=[${repeated}];`}${call}${head}`,
+    values: readsArguments ? "arguments" : "null",
+    names: "",
+    before: repeated && `const ${helperName}given=[${repeated}];`,
     first: repeated && `[${repeated}]=${helperName}given;`,
-    after: `${hasSuper ? "}.steps" : ""})${isGenerator ? asyncGeneratorMark : asyncMark}`,
   };
 }
 

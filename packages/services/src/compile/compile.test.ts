@@ -65,6 +65,11 @@ const programs = {
     for (const failed of [arrow(null), usual(1)]) await failed.catch(({ name }) => log(name));
     log(arrow.length, usual.length, await arrow({ id: 1 }), await arrow({}, [2], 3), await usual.call(7, 1, 2, 3), await again(1, { b: 2 }));
     log(await (function () { return (async ({ a }) => [a, arguments[0]])({ a: 1 }) })(2)); try { eager(null) } catch ({ name }) { log(name) }`,
+  "changed parameters": `async function own(a, { b }, ...rest) { const read = () => [a, b, rest]; a++; await null; b++; rest = 0; return read() }
+    async function shared(a, read = () => a, Reader = class { b = a }) { a++; await null; return [a, read(), new Reader().b] }
+    async function repeated(a) { var a; return [a, arguments.length] } async function hidden(a) { function a() {} return typeof a }
+    async function* counting(n) { yield n++; yield n } for await (const n of counting(1)) log(n);
+    log(await own(1, { b: 2 }, 3), await shared(1), await repeated(1, 2), await hidden(1))`,
   "the end of an async generator": `${ticking}
     async function* guarded(result) { try { yield 1; return result() } catch (error) { log("caught", error) } finally { log("unlock") } }
     for (const result of [() => Promise.resolve().then(() => log("write")), () => Promise.reject("no")]) for await (const x of guarded(result)) log(x);

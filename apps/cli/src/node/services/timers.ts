@@ -12,8 +12,10 @@ class Timeout {
 
   constructor(start: typeof web.setTimeout, callback: Callback, ms: number | undefined, values: unknown[]) {
     const bound = typeof callback === "function" ? callback.bind(this) : callback;
-    this.#start = () => start(bound, ms, ...values);
-    this.#id = this.#start();
+    // V8 keeps a function that is written into an assignment to a field until its next full collection, and so the whole run.
+    const startTimer = () => start(bound, ms, ...values);
+    this.#start = startTimer;
+    this.#id = startTimer();
   }
 
   ref(): this {

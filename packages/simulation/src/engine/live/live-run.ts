@@ -55,16 +55,16 @@ export class LiveRun {
     get: (state, name) => Reflect.get(state, this.#noteRead(name)),
     has: (state, name) => Reflect.has(state, this.#noteRead(name)),
     ownKeys: (state) => {
-      this.#hasSeenNode = true;
+      this.#looks.hasSeenNode = true;
       return Reflect.ownKeys(state);
     },
     getOwnPropertyDescriptor: (state, name) => {
-      this.#hasSeenNode = true;
+      this.#looks.hasSeenNode = true;
       return Reflect.getOwnPropertyDescriptor(state, name);
     },
   };
   /** Whether a property has judged a node without reading a fact, for example by `up`. */
-  #hasSeenNode = false;
+  readonly #looks: Looks = { hasSeenNode: false };
 
   constructor(world: World) {
     const { crashes, isLoaded } = world.surroundings;
@@ -78,10 +78,8 @@ export class LiveRun {
         ? (Object.freeze(new Connections(world, stopsProcesses)) as Connections)
         : null;
     for (const node of world.properties.nodes) this.#watchView(node);
-    world.properties.onView = (node) => {
-      this.#guard(node);
-      this.#watchView(node);
-    };
+    // V8 keeps a function that is written into an assignment to a field until its next full collection, and so the whole run.
+    world.properties.onView = this.#prepareView.bind(this);
     Object.freeze(this); // the code under test must not replace what properties see
   }
 
@@ -101,6 +99,11 @@ export class LiveRun {
     this.#unguarded.add(fact);
   }
 
+  #prepareView(node: NodeView<unknown>): void {
+    this.#guard(node);
+    this.#watchView(node);
+  }
+
   /** Makes `node.charges` a mistake instead of undefined. Getters are costly, so only a view with new facts gets them. */
   #guard(node: object): void {
     for (const fact of this.#unguarded) {
@@ -118,14 +121,8 @@ export class LiveRun {
   #watchView(node: NodeView<unknown>): void {
     if (this.#hasLooked || !this.#world.properties.judgesOnlyNodes) return;
     const isService = this.#watched.some((watched) => watched?.seen === node.state);
-    for (const field of isService ? (["up"] as const) : (["up", "state"] as const)) {
-      const value = node[field];
-      const get = () => {
-        this.#hasSeenNode = true;
-        return value;
-      };
-      Object.defineProperty(node, field, { get });
-    }
+    watchField(node, "up", this.#looks);
+    if (!isService) watchField(node, "state", this.#looks);
   }
 
   /** Counts an error or a status. Those with the same key count as one kind. */
@@ -211,7 +208,7 @@ export class LiveRun {
   }
 
   get #hasLooked(): boolean {
-    return this.#read.size > 0 || this.#hasSeenNode || !this.#world.notesReads;
+    return this.#read.size > 0 || this.#looks.hasSeenNode || !this.#world.notesReads;
   }
 
   get #ignoresFacts(): boolean {
@@ -222,4 +219,16 @@ export class LiveRun {
     if (typeof name === "string") this.#read.add(name);
     return name;
   }
+}
+
+type Looks = { hasSeenNode: boolean };
+
+/** V8 keeps a getter until its next full collection, so the getter must not lead to the run. */
+function watchField(node: NodeView<unknown>, field: "up" | "state", looks: Looks): void {
+  const value = node[field];
+  const get = () => {
+    looks.hasSeenNode = true;
+    return value;
+  };
+  Object.defineProperty(node, field, { get });
 }
