@@ -145,6 +145,7 @@ function entriesIn(lesson: LessonIR, part: string, data: ReadCourse["data"]): En
         title: t("exerciseTitle", { title }),
         within,
         texts,
+        isExercise: true,
       };
     }),
     ...(lesson.drills ?? []).map(({ id, title }): Entry => {
@@ -155,6 +156,7 @@ function entriesIn(lesson: LessonIR, part: string, data: ReadCourse["data"]): En
         within,
         texts: [],
         keywords: "drill",
+        isExercise: true,
       };
     }),
     ...lesson.cells.map(({ id, title }): Entry => {

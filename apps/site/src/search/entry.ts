@@ -14,6 +14,8 @@ export type Entry = {
   readonly aliases?: readonly string[] | undefined;
   /** For a term, the address of the section that introduces it. */
   readonly introduction?: string | undefined;
+  /** An exercise or a drill of a lesson. */
+  readonly isExercise?: true;
   /** A factor for its score; 1 if it is missing. */
   readonly weight?: number;
   /** English if it is missing. */

@@ -41,6 +41,8 @@ describe("the first result", () => {
     ["eventual consistency", "glossary/eventual-consistency"],
     ["fencing token", "glossary/fencing-token"],
     ["zookeeper", "lessons/zookeeper"],
+    // phrases with words that say nothing alone
+    ["read your writes", "lessons/consistency-models"],
     // with typing mistakes
     ["linearizibility", "glossary/linearizable"],
     ["happend before", "glossary/happens-before"],
@@ -77,7 +79,20 @@ describe("the first three results", () => {
     ["kafka consumer processes messages again after a rebalance", "lessons/logs-and-streams"],
     ["deleted rows come back after a node was down", "lessons/cassandra"],
     ["one partition gets all the traffic while the others are idle", "lessons/sharding"],
+    ["a read right after my write shows old data", "glossary/stale-read"],
+    ["both databases accept writes after the failover", "lessons/replication"],
+    ["retries make the outage worse", /overload|outages/],
+    ["two transactions overwrite each other's update", "glossary/lost-update"],
+    ["database is flooded when a popular key expires", "lessons/caches"],
+    ["connection hangs forever after the other side rebooted", "lessons/tcp"],
+    ["the lock expired while the process was still working", /locks-and-leases|glossary\/lease/],
   ])("for “%s” include %s", (question, page) => expect(pages(question, 3).join(" ")).toMatch(page));
+});
+
+test("a symptom finds a section that explains it before an exercise that has its words", () => {
+  const { entry } = search("two nodes both think they hold the lock")[0];
+  expect(entry.url).toContain("/lessons/locks-and-leases/");
+  expect(entry.url).not.toContain("#exercise-");
 });
 
 test("lessons and definitions come before claims, other pages and code", () => {

@@ -4,8 +4,9 @@
 import MiniSearch, { type SearchOptions } from "minisearch";
 import { stemmer } from "stemmer";
 import { type Entry, pageUrl } from "./entry.ts";
+import { hasPhrase } from "./nearness.ts";
 import { courseRanking } from "./ranking.ts";
-import { findSentence, minSentenceWords } from "./sentence.ts";
+import { dropFillers, findSentence, minSentenceWords } from "./sentence.ts";
 import { synonymsOf } from "./synonyms.ts";
 import { Vocabulary } from "./vocabulary.ts";
 import { topicOf, wordsOf } from "./words.ts";
@@ -47,14 +48,32 @@ const mostForms = 30;
 /** A correction is only a guess: "blog" may not mean "log". */
 const correctionWeight = 0.4;
 
+/** A text that has the whole question ranks above the others. Two words name a topic, which a definition may word differently. */
+const minPhraseWords = 3;
+
 export function createSearch(entries: readonly Entry[], ranking = courseRanking): Search {
   const vocabulary = new Vocabulary();
   const index = new MiniSearch({
     fields: ["title", "texts", "within", "keywords"],
-    tokenize: (text) => vocabulary.add(text),
+    tokenize: (stems) => stems.split(" ").filter(Boolean),
     processTerm: (stem) => stem,
   });
-  index.addAll(entries.map((entry, id) => ({ id, ...indexedFields(entry) })));
+  /** The stems of definitions and lessons, in the order of their texts. */
+  const prose = new Map<Entry, readonly string[]>();
+  for (const [id, entry] of entries.entries()) {
+    const fields = indexedFields(entry);
+    const title = vocabulary.add(fields.title);
+    const texts = vocabulary.add(fields.texts);
+    index.add({
+      id,
+      title: title.join(" "),
+      texts: texts.join(" "),
+      within: fields.within && vocabulary.add(fields.within).join(" "),
+      keywords: fields.keywords && vocabulary.add(fields.keywords).join(" "),
+    });
+    if (entry.kind === "term" || entry.kind === "lesson") prose.set(entry, title.concat(texts));
+  }
+  const proseOf = (entry: Entry) => prose.get(entry) ?? [];
 
   // The stemmer knows only English. In other languages, a word also finds its compounds and its forms with prefixes or endings.
   const isEnglish = entries.every(({ language = "en" }) => /^en\b/i.test(language));
@@ -73,14 +92,15 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
   }
 
   return (question) => {
-    const asked = stemsOf(question).join(" ");
+    const phrase = stemsOf(question);
+    const asked = phrase.join(" ");
     const unfinished = unfinishedWord(question);
     const topic = topicOf(question);
     const isSentence = ranking.isForTopics && isEnglish && topic.length >= minSentenceWords;
     const isKnown = (stem: string) => formsOf(stem).length > 1 || (isSentence && synonymsOf(stem).length > 0);
     const stemFor = (word: string) =>
       isKnown(stemmer(word)) ? stemmer(word) : vocabulary.stemFor(word, word === unfinished);
-    const stems = [...new Set(topic.map(stemFor))];
+    const stems = [...new Set((isSentence ? dropFillers(topic) : topic).map(stemFor))];
     const written = new Set(topic.map((word) => stemmer(word)));
     const prefix = unfinished && stemFor(unfinished);
     const find = (sought: readonly string[], options: SearchOptions) =>
@@ -94,8 +114,12 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
           boostDocument: (id) => weights[entries[id as number]!.kind] * (entries[id as number]!.weight ?? 1),
         })
         .map((result) => ({ entry: entries[result.id as number]!, result }));
-    const hits = isSentence ? findSentence(stems, find) : find(stems, ranking.options);
+    const hits = isSentence
+      ? findSentence(stems, { size: entries.length, find, proseOf })
+      : find(stems, ranking.options);
     const weight = isSentence ? () => 1 : ranking.weigh(hits);
+    // "what is a quorum" asks for a topic, and not for these words.
+    const isPhrase = phrase.length >= minPhraseWords && stems.length > 1;
     const ranked = hits
       .map(({ entry, result }) => {
         const isTitle = stemsOf(entry.title).join(" ") === asked;
@@ -105,6 +129,7 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
           stems: result.terms,
           isNamed: isNamedBy(asked, entry) || (missingWords === 0 && isNumberedIn(asked, entry)),
           missingWords,
+          isQuoted: isPhrase && missingWords === 0 && hasPhrase(proseOf(entry), phrase),
           among: entries,
           score: result.score * weight({ entry, result }) * (isTitle ? 4 : 1),
         };
@@ -113,6 +138,7 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
         (a, b) =>
           Number(b.isNamed) - Number(a.isNamed) ||
           order[a.entry.kind] - order[b.entry.kind] ||
+          Number(b.isQuoted) - Number(a.isQuoted) ||
           b.score - a.score,
       );
     const counts = new Map<string, number>();

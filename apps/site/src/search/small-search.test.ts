@@ -119,3 +119,51 @@ test("a sentence finds each lesson once, and first the one that has its words in
     "/lessons/a/#one",
   ]);
 });
+
+test.each([
+  ["You read your writes.", "/phrase/"],
+  ["You read your own writes.", "/phrase/"],
+  ["You read your very own writes.", "/title/"],
+  ["You write your reads.", "/title/"],
+])("a phrase wins over its words in a title, even with one other word in it: %s", (text, url) => {
+  const entries = [
+    entry("lesson", "/title/", "Reads and writes", "Writes come before reads."),
+    entry("lesson", "/phrase/", "Sessions", text),
+  ];
+  expect(urlsFor("read your writes", entries)[0]).toBe(url);
+});
+
+test("a question for one term is not a phrase", () => {
+  const entries = [
+    entry("lesson", "/lessons/a/", "Votes", "Five nodes have what is a quorum."),
+    entry("term", "/glossary/quorum/", "quorum", "Enough nodes."),
+  ];
+  expect(urlsFor("what is a quorum", entries)[0]).toBe("/glossary/quorum/");
+});
+
+test("a sentence finds first the text in which its words are near each other", () => {
+  const padding = "and so on ".repeat(10);
+  const entries = [
+    entry("lesson", "/far/", "One", `Price stale ${padding} cache entry.`),
+    entry("lesson", "/near/", "Two", `Price stale cache entry ${padding}.`),
+  ];
+  expect(urlsFor("cache entry has a stale price", entries)).toEqual(["/near/", "/far/"]);
+});
+
+test("the fillers of a sentence find nothing, unless it has no other words", () => {
+  const entries = [
+    entry("lesson", "/fillers/", "One", "Both still think so."),
+    entry("lesson", "/lock/", "Two", "A lock."),
+  ];
+  expect(urlsFor("both still think they hold the lock", entries)).toEqual(["/lock/"]);
+  expect(urlsFor("both still think again", entries)).toEqual(["/fillers/"]);
+});
+
+test("a sentence finds a lesson's explanation rather than its exercise", () => {
+  const text = "A paused worker holds an expired lock.";
+  const entries = [
+    { ...entry("lesson", "/lessons/a/#exercise-fence", "Fence", text), isExercise: true },
+    entry("lesson", "/lessons/a/#why", "Why", text),
+  ];
+  expect(urlsFor("lock expired while worker paused", entries)).toEqual(["/lessons/a/#why"]);
+});

@@ -20,7 +20,9 @@ const table = {
   gc: "garbage",
   "deploy rollout migration": "upgrade",
   mutex: "lock",
-  outdated: "stale",
+  "old outdated": "stale older",
+  data: "value",
+  dead: "crash",
   "oom segfault panic": "crash",
 };
 
