@@ -1,4 +1,4 @@
-import { textsOf } from "../model/contents.ts";
+import { findSuccessors, textsOf } from "../model/contents.ts";
 import type { Assignment, Course, LessonIR, LessonProblem } from "../model/ir.ts";
 import { labNames } from "../labs/names.ts";
 import type { Lab } from "../labs/types.ts";
@@ -35,6 +35,20 @@ function adviseNewName(name: string, lessons: readonly LessonIR[]): string | nul
     if (renamed) return `Write its new name, \`${slug}/${renamed.id}\`. Earlier receipts still count.`;
   }
   return null;
+}
+
+/** The hint for a task that another lesson has. A name that was corrected only in the assignment would hide the rename from readers' work. */
+function adviseFormerSlug(name: string, known: readonly string[], course: Course): string | null {
+  const former = ownerOf(name);
+  const isInLesson = (task: string) =>
+    findSuccessors(course, former).some(({ slug }) => slug === ownerOf(task));
+  const namesakes = known.filter((task) => task === ownerOf(task) + name.slice(former.length));
+  if (namesakes.length === 0 || namesakes.some(isInLesson)) return null;
+  const choices = namesakes.map((task) => `\`${task}\``).join(" or ");
+  return (
+    `Did you mean ${choices}? If you have renamed or split the lesson, add \`"${former}"\` to \`formerSlugs\` in its new entry, ` +
+    "so that links, saved work and receipts follow it. The assignment can then stay as it is. Otherwise correct the name here."
+  );
 }
 
 /** The hint for the name of a task that does not belong under this key of an assignment. */
@@ -108,6 +122,7 @@ function findingsOf(
           `has \`${name}\`, which is not ${what}`,
           adviseOtherTask(name, key, lessons) ??
             adviseNewName(name, lessons) ??
+            (key === "labs" ? null : adviseFormerSlug(name, known, course)) ??
             didYouMean(name, known) + hint,
         ),
         meant: adviseOtherTask(name, key, lessons) === null ? likelyName(name, known) : null,
