@@ -88,7 +88,10 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   if (published.ok) {
     const { preview, text: withoutNotes, warnings } = published.value;
     // Omitted text may be the cause of an error, such as a link to one of its headings, so its warnings always appear.
-    return readText(source.keepsPrivateNotes ? preview : withoutNotes, source, warnings);
+    const reading = readText(withoutNotes, { ...source, keepsPrivateNotes: false }, warnings);
+    const mayHaveNotes = preview !== withoutNotes || Object.keys(source.sharedParts ?? {}).length > 0;
+    if (!source.keepsPrivateNotes || !mayHaveNotes) return reading;
+    return withPublished(readText(preview, source, warnings), reading);
   }
   if (published.cause === undefined) return published;
   const reading = readText(normal, source, []);
@@ -97,6 +100,14 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
     ({ file, line }) => !published.problems.some((known) => known.file === file && known.line === line),
   );
   return refuse([...published.problems, ...others], reading.ok ? reading.lesson : reading.partial);
+}
+
+/** A preview fails if the lesson is broken without its notes, as a build does. */
+function withPublished(preview: LessonReading, published: LessonReading): LessonReading {
+  if (!preview.ok) return preview;
+  return published.ok
+    ? { ok: true, lesson: { ...preview.lesson, withoutNotes: published.lesson } }
+    : published;
 }
 
 function readText(text: string, source: LessonSource, known: readonly LessonProblem[]): LessonReading {

@@ -220,6 +220,8 @@ export type LessonIR = Linked & {
    * `lightcone` command has read the lesson, because only the site needs it.
    */
   readonly tree: Tree | null;
+  /** Present if the lesson may have private notes, as in an author's preview. Whatever leaves the page takes its text from here. */
+  readonly withoutNotes?: LessonIR;
 };
 
 /** Something wrong in a lesson, for its author. */

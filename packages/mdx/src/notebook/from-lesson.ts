@@ -13,13 +13,15 @@ import { writeBlock } from "./write.ts";
 /**
  * Cells and inputs stay as they are. Citations and terms become text, drawings become their descriptions, and questions
  * and outcomes get a folded answer. An exercise becomes its task and a cell with its id. Extras become ordinary text.
+ * Private notes are left out, also in a preview, because a notebook can be shared. `credit` is Markdown that follows the text.
  */
-export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDocument {
+export function notebookOfLesson(shown: LessonIR, names: Mentioned, credit = ""): NotebookDocument {
+  const lesson = omitNotes(shown);
   const { title, summary, objectives, body, slug, targets = {} } = lesson;
   const writeNotation = notationWriter(lesson);
   const fileOf = fileFinder(lesson);
   const written = new Set(lesson.addresses.map(({ url }) => url));
-  const pieces = piecesOf(body).map(({ text, cell }) => {
+  const pieces = piecesOf(body + credit).map(({ text, cell }) => {
     if (cell !== null) return text;
     const plain = mentionsAsText(
       writeNotation(withoutQuestions(text, lesson.questions)),
@@ -58,6 +60,14 @@ export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDo
     ...(objectives.length > 0 && { objectives }),
     blocks: looseBlocks(pieces.join("\n\n")).blocks,
   };
+}
+
+/** Only the text is replaced, because the course has completed the rest since, for example with the targets of links. */
+function omitNotes(lesson: LessonIR): LessonIR {
+  if (lesson.withoutNotes === undefined) return lesson;
+  const { notation: _, ...rest } = lesson;
+  const { title, summary, body, tree, addresses, notation } = lesson.withoutNotes;
+  return { ...rest, title, summary, body, tree, addresses, ...(notation && { notation }) };
 }
 
 /** Gives the file of each address in the order of the text. In a shared part, the same path means another file. */

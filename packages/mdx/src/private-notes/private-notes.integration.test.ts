@@ -1,9 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { rendered } from "../../test/rendered.ts";
 import { parseLesson } from "../lesson/parse-lesson.ts";
+import { notebookOfLesson } from "../notebook/from-lesson.ts";
 
 const head = "---\ntitle: Clocks\nsummary: Week two.\n---\n\n";
 const notes = (text: string) => `<div data-slide="notes">\n\n${text}\n\n</div>`;
+const nothing = { works: new Map(), definitions: new Map() };
 
 describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
   const parse = (text: string, keepsPrivateNotes = false) =>
@@ -31,6 +33,14 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
     expect(JSON.stringify(lesson(whole))).not.toContain("secret");
     expect(lesson(whole).body).toMatch(/Before\.[^]*After\./);
     expect(JSON.stringify(lesson(whole, true).tree)).toContain("secret");
+    expect(notebookOfLesson(lesson(whole, true), nothing)).toEqual(notebookOfLesson(lesson(whole), nothing));
+  });
+
+  test("give no name of a theorem to the notebook of a preview", () => {
+    const text = `${notes("> [!LEMMA] secret\n> One.")}\n\n> [!THEOREM]\n> Two.`;
+    const notebook = JSON.stringify(notebookOfLesson(lesson(text, true), nothing));
+    expect(notebook).toMatch(/Theorem 1.*Two/);
+    expect(notebook).not.toContain("secret");
   });
 
   test("keep their mark in a preview, and add nothing to its contents", async () => {

@@ -22,8 +22,10 @@ async function folderWith(texts: Texts): Promise<string> {
   return join(top, "course");
 }
 
-async function lessonWith(texts: Texts) {
-  const loaded = await loadWhole(openCourse(await folderWith(texts), undefined, ""));
+async function lessonWith(texts: Texts, keepsPrivateNotes = false) {
+  const loaded = await loadWhole(
+    openCourse(await folderWith(texts), undefined, "", undefined, keepsPrivateNotes),
+  );
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   return loaded.value.texts[0]!;
 }
@@ -65,6 +67,14 @@ test.each(["md", "mdx"])(
     );
   },
 );
+
+test("the private notes of a part are in a preview, but not in its notebook", async () => {
+  const lesson = await lessonWith(withPart('Shown\n\n<div data-slide="notes">\n\nsecret\n\n</div>\n'), true);
+  const notebook = JSON.stringify(notebookOfLesson(lesson, nothing));
+  expect(await rendered(lesson)).toContain("secret");
+  expect(notebook).toContain("Shown");
+  expect(notebook).not.toContain("secret");
+});
 
 test("comments, front matter and private notes of nested parts stay out of the lesson", async () => {
   const notes = '\n\n<div data-slide="notes">\n\nsecret\n\n</div>\n';

@@ -11,6 +11,6 @@ export async function GET(_request: Request, { params }: Props): Promise<Respons
   const [{ slug }, { opening, parts, data }] = await Promise.all([params, course()]);
   const lesson = [opening, ...parts.flatMap(({ lessons }) => lessons)].find((one) => one?.slug === slug);
   return lesson
-    ? Response.json(notebookOfLesson({ ...lesson, body: lesson.body + creditMarkdown(lesson.reuse) }, data))
+    ? Response.json(notebookOfLesson(lesson, data, creditMarkdown(lesson.reuse)))
     : new Response("No such lesson", { status: 404 });
 }
