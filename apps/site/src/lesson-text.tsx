@@ -10,6 +10,7 @@ import { assetAddress } from "./assets.ts";
 import { Attribution } from "./attribution.tsx";
 import { course as readCourse, hasWork, recorded, type ReferenceData } from "./content.ts";
 import { drillData } from "./drill-data.ts";
+import { describeEmbeds } from "./embed/describe-embeds.ts";
 import { exerciseData, questionData } from "./exercise-data.ts";
 import { generated } from "./generated.ts";
 import { LessonObjectives } from "./lesson-head.tsx";
@@ -107,6 +108,7 @@ export async function LessonText({
           inputs: lesson.inputs,
           ...orderOfCells(lesson),
           silentCells,
+          ...(hasSlides && { embeds: describeEmbeds(lesson, results) }),
           exercises,
           questions: lesson.questions.map((question) => questionData(question, data, lesson)),
           drills: drills.map(({ id }) => ({ id })),

@@ -1,20 +1,23 @@
-import { defaultSize, embedSnippet, estimatedHeight } from "@lightcone/components/embed/linking";
+import { defaultSize, embedSnippet } from "@lightcone/components/embed/linking";
 import { address } from "../address.ts";
 import { recorded } from "../content.ts";
 import { origin } from "../origin.ts";
+import { describeEmbeds } from "./describe-embeds.ts";
+import { leastHeight } from "./estimated-height.ts";
 import type { Embed } from "./pages.ts";
 
 /** The complete address of an embed's oEmbed file. */
 export const oEmbedAddress = ({ path }: Embed): string => `${origin()}${address(path)}oembed.json`;
 
 /** The oEmbed 1.0 response for an embed. `course` is the title of the course. */
-export async function oEmbedOf({ lesson, id, title, path }: Embed, course: string) {
-  const exercise = lesson.exercises.find((each) => each.id === id);
-  const shown = exercise?.scene ?? id;
-  const cells = lesson.cells.filter((cell) => cell.id === shown);
-  const result = (await recorded({ ...lesson, cells })).get(shown) ?? null;
-  const source = exercise?.start.text ?? cells[0]?.source ?? ""; // the page of a removed cell has only a link
-  const height = estimatedHeight(source, result, exercise !== undefined);
+export async function oEmbedOf(embed: Embed, course: string) {
+  const { lesson, id, path } = embed;
+  const scene = lesson.exercises.find((exercise) => exercise.id === id)?.scene;
+  // Only these recordings decide the height and the name, and a build asks for every embed.
+  const cells = lesson.cells.filter((cell) => cell.id === id || cell.id === scene || cell.title === null);
+  const embeds = describeEmbeds(lesson, await recorded({ ...lesson, cells }));
+  const ofRemovedCell = { title: embed.title, height: leastHeight }; // its page has only a link
+  const { title, height } = embeds.find((each) => each.id === id) ?? ofRemovedCell;
   return {
     version: "1.0",
     type: "rich",

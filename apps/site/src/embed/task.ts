@@ -28,7 +28,7 @@ export function taskOf({ tree, file }: LessonIR, { id }: Pick<LessonExercise, "i
   };
 }
 
-const withDescendants = (node: Node): Node[] => [
+export const withDescendants = (node: Node): Node[] => [
   node,
   ...("children" in node ? (node.children as Node[]).flatMap(withDescendants) : []),
 ];

@@ -20,7 +20,6 @@ export const editingMessages = {
       "Paste it into the HTML of your page. The embed shows the lesson’s code, without your changes.",
     embedFigure: "Embed a figure",
     figureOrExercise: "Figure or exercise",
-    untitledFigure: "Figure {number}",
     copyIntoPage: "Copy this code into the HTML of your page.",
     outdated: "The lesson’s code for this cell has changed since you edited it. You still see your version.",
     keepMine: "Keep mine",

@@ -20,6 +20,8 @@ export type Lesson = {
   readonly fitsTogether?: boolean;
   /** The ids of the cells whose recording has no output: they only define names. */
   readonly silentCells?: readonly string[];
+  /** The name and the height of each cell and exercise in another site, in the order of the text. */
+  readonly embeds?: readonly EmbedData[];
   /** The lessons that had parts of this one under another slug. Their saved work is found there. */
   readonly formerLessons?: readonly FormerLesson[] | undefined;
   /** For its slug and its former ones: the cells that other lessons have taken over. Their edits are shown there. */
@@ -35,6 +37,9 @@ export type Lesson = {
   /** The title of the course, for receipts. */
   readonly course?: string;
 };
+
+/** `height` is an estimate in CSS pixels, for sites that ignore the reports of the embed. */
+export type EmbedData = { readonly id: string; readonly title: string; readonly height: number };
 
 /** What "Stuck?" offers in a second round. */
 export type RepairHelp = Pick<ExerciseData, "hintsHtml">;

@@ -3,14 +3,13 @@ import { editingMessages, exerciseMessages } from "@lightcone/base";
 import type { ReactNode } from "react";
 import { openImported } from "../../ui/sources/open-imported.ts";
 import { courseAround, embedPath } from "./embedding/addresses.ts";
-import { listEmbedChoices } from "./embedding/choices.ts";
-import { estimatedHeight } from "./embedding/estimated-height.ts";
 import { Note, TextToCopy } from "../../ui/page/note.tsx";
 import { embedSnippet } from "./embedding/snippet.ts";
 import { copy } from "../../ui/clipboard.ts";
 import type { OpenMenu } from "../../ui/menu-button.tsx";
 import { MenuList, type MenuItem } from "../../ui/menu.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
+import type { EmbedData } from "../../session/lesson.ts";
 import { isLesson, type LessonSession } from "../../session/session.ts";
 import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import { ReceiptForm } from "../exercise/receipt-form.tsx";
@@ -97,8 +96,9 @@ function lessonItems(
   course: string,
   t: Messages<typeof editingMessages>,
 ): readonly MenuItem[] {
-  const { id, name, recorded, onNote } = props;
-  const { slug, cells, exercises = [] } = session.lesson;
+  const { id, onNote } = props;
+  const { slug, embeds = [] } = session.lesson;
+  const embed = embeds.find((each) => each.id === id);
   const show = (title: ReactNode, content: ReactNode) => showNote(props, title, content);
 
   const showNotLoaded = () => show(t.node("notOpened"), <NotLoaded onRetry={openInNotebook} />);
@@ -116,13 +116,8 @@ function lessonItems(
     });
   }
 
-  async function copyEmbedCode() {
+  async function copyEmbedCode({ title, height }: EmbedData) {
     onNote(null);
-    const { source } = cells.find((cell) => cell.id === id)!;
-    const isExercise = exercises.some((exercise) => exercise.id === id);
-    const height = estimatedHeight(source, recorded, isExercise);
-    const choices = listEmbedChoices(session.lesson, (number) => t("untitledFigure", { number }));
-    const title = choices.find((choice) => choice.id === id)?.title ?? name;
     const snippet = embedSnippet(course + embedPath(slug, id), title, height);
     const isCopied = await copy(snippet);
     show(
@@ -136,6 +131,6 @@ function lessonItems(
 
   return [
     { ...t.item("openCell"), onChoose: () => void openInNotebook() },
-    { ...t.item("copyEmbed"), onChoose: () => void copyEmbedCode() },
+    ...(embed ? [{ ...t.item("copyEmbed"), onChoose: () => void copyEmbedCode(embed) }] : []),
   ];
 }

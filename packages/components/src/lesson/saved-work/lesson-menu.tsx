@@ -1,11 +1,10 @@
 /** The commands for a whole lesson. They are loaded when the reader opens their menu. */
-import { editingMessages, workMessages } from "@lightcone/base";
+import { workMessages } from "@lightcone/base";
 import type { ReactNode } from "react";
 import type { OpenMenu } from "../../ui/menu-button.tsx";
 import { MenuList } from "../../ui/menu.tsx";
 import { useLesson } from "../../ui/page/context.ts";
 import { courseAround } from "../cell/embedding/addresses.ts";
-import { listEmbedChoices } from "../cell/embedding/choices.ts";
 import { EmbedChooser } from "../cell/embedding/embed-chooser.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { LoadError, tryLoad } from "../../session/loading/loader.ts";
@@ -22,7 +21,6 @@ export type LessonMenuProps = {
 
 export function LessonMenu({ menu, onStatus, onNote }: LessonMenuProps) {
   const t = useMessages(workMessages);
-  const editing = useMessages(editingMessages);
   const { session, project } = useLesson(null);
 
   async function runAll() {
@@ -53,9 +51,9 @@ export function LessonMenu({ menu, onStatus, onNote }: LessonMenuProps) {
     menu.close();
   }
 
-  const { slug } = session.lesson;
+  const { slug, embeds = [], silentCells = [] } = session.lesson;
   const course = courseAround(location, slug);
-  const choices = listEmbedChoices(session.lesson, (number) => editing("untitledFigure", { number }));
+  const choices = embeds.filter(({ id }) => !silentCells.includes(id));
   const chooser = course !== null && choices.length > 0 && (
     <EmbedChooser course={course} slug={slug} choices={choices} onClose={closeNote} />
   );

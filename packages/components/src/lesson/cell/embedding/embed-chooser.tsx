@@ -2,7 +2,7 @@ import { editingMessages } from "@lightcone/base";
 import { useState } from "react";
 import { Note, TextToCopy } from "../../../ui/page/note.tsx";
 import { embedPath } from "./addresses.ts";
-import type { EmbedChoice } from "./choices.ts";
+import type { EmbedData } from "../../../session/lesson.ts";
 import { embedSnippet } from "./snippet.ts";
 import { useMessages } from "../../../ui/page/language.tsx";
 
@@ -10,7 +10,7 @@ type Props = {
   /** The address of the course. */
   readonly course: string;
   readonly slug: string;
-  readonly choices: readonly EmbedChoice[];
+  readonly choices: readonly EmbedData[];
   readonly onClose: () => void;
 };
 
@@ -32,7 +32,7 @@ export function EmbedChooser({ course, slug, choices, onClose }: Props) {
       <div>{t.node("copyIntoPage")}</div>
       <TextToCopy
         label={t("embedCode")}
-        text={embedSnippet(course + embedPath(slug, chosen.id), chosen.title)}
+        text={embedSnippet(course + embedPath(slug, chosen.id), chosen.title, chosen.height)}
       />
     </Note>
   );
