@@ -153,6 +153,11 @@ test("without the token, a visitor gets what a build publishes, and learns how t
   await cell.write("1234 * 1001;");
   await cell.button("Run").click();
   await expect(cell.locator).toContainText("1235234");
+  await page.evaluate(() => void (location.hash = "#slide=title"));
+  await expect(page.locator(".lc-slide-bar")).toBeVisible();
+  await expect(hint).toBeHidden();
+  await page.getByRole("button", { name: "More for these slides" }).click();
+  await page.getByText("Return to the lesson (Escape)").click();
   await hint.getByRole("button", { name: "Close" }).click();
   await expect(hint).toBeHidden();
 

@@ -5,6 +5,7 @@ export const verdictMessages = {
     python: "Coming from Python?",
     pythonGuide: "Opens a short guide to TypeScript in a new tab",
     help: "Help",
+    noHints: "This task has no hints.",
     hint: "Hint.",
     hintOf: "Hint {number} of {total}.",
     nextHint: "Next hint",

@@ -14,6 +14,7 @@ function showHint(text: string) {
   if (self !== top || !["localhost", "127.0.0.1"].includes(location.hostname)) return;
   if (sessionStorage.getItem("lightcone-guest") !== null) return;
   const hint = document.createElement("aside");
+  hint.className = "lc-guest-hint"; // slides hide it
   hint.lang = "en";
   hint.ariaLabel = "Access for the author";
   hint.style.cssText =

@@ -182,6 +182,13 @@ const exercise = lesson.exercises![0]!;
 const htmlOf = (view: ReactNode) => renderToString(<NotebookContext value={parts}>{view}</NotebookContext>);
 const controlsIn = (html: string) => html.match(/[^<>]+(?=<\/(?:button|a)>)/g);
 
+test("the help of a graded exercise says so if it has no hints", () => {
+  const helpWith = (hintsHtml: string[]) =>
+    htmlOf(<Help exercise={{ ...exercise, gradedNote: "Graded.", hintsHtml }} answer="" />);
+  expect(helpWith([])).toContain("This task has no hints.");
+  expect(helpWith(["Add."])).not.toContain("no hints");
+});
+
 test("an unsolved exercise has no Run, no status and no explanation", () => {
   const html = htmlOf(<Exercise id="double">Double a number.</Exercise>);
   expect(controlsIn(html)).toEqual(["Check", "Edit", "Stuck?", "More", "Done"]);

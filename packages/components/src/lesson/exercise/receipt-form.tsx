@@ -1,6 +1,6 @@
 import { receiptFileName, receiptMessages, type ReceiptSubject } from "@lightcone/base";
 import type { AssignmentReceipt } from "@lightcone/cells/exercises";
-import { useEffect, useId, useRef, useState, type ReactNode } from "react";
+import { useEffect, useId, useRef, useState, type MouseEvent, type ReactNode } from "react";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { offerFile } from "../../ui/offer-file.ts";
 import type { StudentName } from "../../session/saved-work/student-name.ts";
@@ -73,6 +73,7 @@ export function DownloadForm(props: DownloadProps) {
     <form
       className="lc-panel lc-receipt"
       {...t.mark()}
+      onClickCapture={discardSecondClick}
       onSubmit={(event) => {
         event.preventDefault();
         if (warning === undefined) download();
@@ -109,4 +110,11 @@ export function DownloadForm(props: DownloadProps) {
       <div role="status">{downloaded === content && t.node("nextStep", { file })}</div>
     </form>
   );
+}
+
+/** A double click on a button saves one receipt. */
+function discardSecondClick(event: MouseEvent) {
+  if (event.detail < 2 || !(event.target as Element).closest("button")) return;
+  event.preventDefault();
+  event.stopPropagation();
 }

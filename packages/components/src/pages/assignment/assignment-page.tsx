@@ -18,7 +18,7 @@ import { AssignmentWork } from "./assignment-work.tsx";
 import { useDrafts } from "./drill-draft.ts";
 import { DrillRow } from "./drill-row.tsx";
 import { NameForm } from "./name-form.tsx";
-import { openTasks, warningAbout } from "./open-tasks.ts";
+import { awaitsResult, openTasks, warningAbout } from "./open-tasks.ts";
 import { PartRow, pointsOf } from "./part-row.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
@@ -55,14 +55,17 @@ function Tasks({ assignment, urls, session }: Props & { readonly session: Assign
   const earned = sumPoints(points.map((each) => each ?? 0));
   const possible = sumPoints(tasks.map((task) => task.points));
   const unchecked = points.filter((each) => each === null).length;
+  const isChecking = view?.rows.some(awaitsResult) ?? false;
+  const hasTotal = view !== null && !isChecking;
   const drafts = useDrafts();
   const open = view ? openTasks(assignment, view, drafts) : [];
   const contents = drills.length === 0 ? "hasCode" : parts.length === 0 ? "hasDrills" : "hasBoth";
   return (
     <div className="lc-assignment" {...t.mark()}>
       <p role="status" className="lc-assignment-total">
-        {view ? t.node("pointsOf", { earned, count: possible }) : t.node("points", { count: possible })}
-        {view && unchecked > 0 && <small>, {t.node("uncheckedAnswers", { count: unchecked })}</small>}
+        {hasTotal ? t.node("pointsOf", { earned, count: possible }) : t.node("points", { count: possible })}
+        {isChecking && <small> · {t.node("checking")}</small>}
+        {hasTotal && unchecked > 0 && <small>, {t.node("uncheckedAnswers", { count: unchecked })}</small>}
       </p>
       {view?.trouble && (
         <p role="alert" className="lc-missed">
@@ -108,9 +111,20 @@ function Tasks({ assignment, urls, session }: Props & { readonly session: Assign
       <p>
         {t.node(contents)} {t.node("aboutReceipt")}
       </p>
+      <noscript>{t.node("noScripts")}</noscript>
+      <DownloadForm
+        subject={{ assignment: id }}
+        receipt={view && session.receipt()}
+        course={course}
+        names={session.names}
+        knownName={view?.student}
+        hasVariants={drills.length > 0}
+        warning={view ? warningAbout(open, view, t) : undefined}
+      />
+      {/* The summary changes with each check, so it comes after the button. */}
       {view && (
         <div className="lc-assignment-summary">
-          <b>{t.node("earned", { earned, count: possible })}</b>
+          <b>{isChecking ? t.node("checking") : t.node("earned", { earned, count: possible })}</b>
           {open.length > 0 && (
             <ul>
               {open.map(({ title, href, language, state, left = 0 }) => (
@@ -125,16 +139,6 @@ function Tasks({ assignment, urls, session }: Props & { readonly session: Assign
           )}
         </div>
       )}
-      <noscript>{t.node("noScripts")}</noscript>
-      <DownloadForm
-        subject={{ assignment: id }}
-        receipt={view && session.receipt()}
-        course={course}
-        names={session.names}
-        knownName={view?.student}
-        hasVariants={drills.length > 0}
-        warning={view ? warningAbout(open, view, t) : undefined}
-      />
       <ErrorBoundary>
         <AssignmentWork session={session} view={view} onCleared={drafts.forget} />
       </ErrorBoundary>

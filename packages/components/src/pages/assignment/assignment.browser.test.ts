@@ -1,9 +1,56 @@
-import { expect, onTestFinished, test } from "vitest";
-import { setStage, theme } from "../../../test/stage.ts";
+import { expect as expectPage } from "@playwright/test";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { setStage, type Stage, theme } from "../../../test/stage.ts";
+
+const see = expectPage.configure({ timeout: 100_000 });
+
+let stage: Stage;
+beforeAll(async () => {
+  stage = await setStage(`${theme} body { margin: 1rem; overflow-wrap: anywhere; }`, "assignment-page.tsx");
+});
+afterAll(() => stage.close());
+
+test.each([360, 1280])("a check shows no total, and does not move Download at %i px", async (width) => {
+  const reader = await stage.reader({ viewport: { width, height: 900 }, hasTouch: width === 360 });
+  await reader.route("**/sandbox*", () => {}); // so that the check goes on
+  const lesson = await reader.newPage();
+  await lesson.goto("/?what=lesson");
+  const page = await reader.newPage();
+  await page.goto("/?what=task");
+  const total = page.locator(".lc-assignment-total");
+  const download = page.getByRole("button", { name: "Download" });
+  await see(total).toHaveText("0 of 10 points");
+  const place = await download.boundingBox();
+
+  await lesson.getByRole("button", { name: /^Edit/ }).click();
+  await lesson.locator("textarea").fill("const double = (n) => n + n;");
+  await see(total).toHaveText("10 points · Checking…");
+  await see(page.locator(".lc-assignment-summary")).toHaveText("Checking…");
+  expect(await download.boundingBox()).toEqual(place);
+
+  await page.getByRole("button", { name: /^Stop/ }).click();
+  await see(total).toHaveText("0 of 10 points, 1 answer not checked");
+  expect(await download.boundingBox()).toEqual(place);
+});
+
+test("a double click saves one receipt", async () => {
+  const page = await (await stage.reader()).newPage();
+  await page.goto("/");
+  await page.getByRole("button", { name: "Download" }).click();
+  const files = await page.evaluateHandle(() => {
+    const made: unknown[] = [];
+    const { createObjectURL } = URL;
+    URL.createObjectURL = (file) => {
+      made.push(file);
+      return createObjectURL(file);
+    };
+    return made;
+  });
+  await page.getByRole("button", { name: "Download anyway" }).dblclick();
+  expect(await files.evaluate((made) => made.length)).toBe(1);
+});
 
 test("students take turns in one browser", async () => {
-  const stage = await setStage(`${theme} body { overflow-wrap: anywhere; }`, "assignment-page.tsx");
-  onTestFinished(() => stage.close());
   const page = await (await stage.reader({ viewport: { width: 360, height: 900 } })).newPage();
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const colorOf = (name: string) => button(name).evaluate((element) => getComputedStyle(element).color);

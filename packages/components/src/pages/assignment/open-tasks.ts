@@ -16,7 +16,7 @@ type OpenTask = Pick<Part, "title" | "href" | "language"> & {
   readonly left?: number;
 };
 
-/** The tasks that can still earn points, or whose points are unknown. */
+/** The tasks that can still earn points, or whose points are unknown and not being checked. */
 export function openTasks({ id, drills = [] }: AssignmentData, view: View, drafts: Drafts): OpenTask[] {
   const ofCode = view.rows.flatMap((row) => {
     const state = stateOf(row);
@@ -39,7 +39,10 @@ export function openTasks({ id, drills = [] }: AssignmentData, view: View, draft
   return [...ofCode, ...ofDrills];
 }
 
+export const awaitsResult = ({ status }: Row): boolean => status === "waiting" || status === "checking";
+
 function stateOf(row: Row): OpenTask["state"] | null {
+  if (awaitsResult(row)) return null;
   if (row.status === "untouched") return "notStarted";
   const { tasks } = row.part;
   const earned = pointsOf(tasks, row);

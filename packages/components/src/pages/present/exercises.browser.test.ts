@@ -140,3 +140,39 @@ test("a number counts in the order of the text, so it keeps its slide", async ()
   await see(await present("2")).toHaveURL(/#slide=exercise-copies$/);
   await see(await present("3")).toHaveURL(/#slide=cell-story$/);
 });
+
+test.each([360, 1280])("the arrows keep their places on every slide at %i px", async (width) => {
+  const options = ["One", "Two"].map((label) => ({ label, labelHtml: label, isRight: true, whyHtml: "" }));
+  const question = {
+    id: "count",
+    kind: "multiple",
+    cell: null,
+    range: null,
+    askHtml: "How many?",
+    options,
+    whyHtml: "",
+  } as const;
+  const device = { viewport: { width, height: 720 } };
+  const { page } = await openRepairs(stage, ["count", "copies", "story"], device, [question]);
+  await page.locator(".lc-exercise").waitFor();
+  await page.evaluate(() => void (location.hash = "#slide=title"));
+  const arrows = page.locator(".lc-slide-bar > button", { hasText: /[←→]/ });
+  await see(arrows).toHaveCount(2);
+  const places = () =>
+    arrows.evaluateAll((buttons) =>
+      buttons.flatMap((button) => {
+        const { x, y } = button.getBoundingClientRect();
+        return [x, y];
+      }),
+    );
+  const first = (await places()).map((pixels) => expect.closeTo(pixels, -0.5));
+  for (const view of ["question", "answer"]) {
+    await arrows.last().click();
+    await see(page.locator("[data-screen]")).toHaveAttribute("data-view", view);
+    await see(arrows.last()).toHaveAccessibleName(view === "question" ? "Show the answer" : "Next");
+    expect(await places(), view).toEqual(first);
+  }
+  await page.keyboard.press("End");
+  await see(page).toHaveURL(/#slide=exercise-copies$/);
+  expect(await places()).toEqual(first);
+});

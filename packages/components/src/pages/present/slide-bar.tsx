@@ -21,6 +21,7 @@ export function SlideBar({
   const t = useMessages(slideMessages);
   const slide = slides[index]!;
   const heading = slide.view === "title" ? slide.blocks[0]!.querySelector("h1") : slide.title;
+  const isQuestion = slide.view === "question";
   const alert = notice ?? (isLost ? t.node("unknownSlide") : null);
   const button = (command: Command, text: ReactNode, label?: ReturnType<typeof t.label>) => (
     <button type="button" className="lc-button" {...label} onClick={() => onCommand(command)}>
@@ -33,20 +34,20 @@ export function SlideBar({
     onChoose: () => (command === "print" ? print() : onCommand(command)),
   });
   // The arrows keep the direction of their keys in every language.
+  // Everything that varies comes before them, so they keep their places on every slide.
   return (
     <nav className="lc-slide-bar" lang={t.mark("slides").lang} dir="ltr" aria-label={t("slides")}>
       {alert !== null && <span role="alert">{alert}</span>}
       {index === 0 && alert === null && <span>{t.node("help")}</span>}
-      {index === 0 && button("notes", t.node("notes"), t.label("notesLabel"))}
-      {hasCell(slide) && button("edit", t.node(isEditing ? "backToSlide" : "code"))}
-      {button("previous", "←", t.label("previous"))}
+      {isQuestion && alert === null && <span aria-hidden>{t.node("showAnswer")}: →</span>}
       <span role="status">
         {t.node(...placeMessage({ index, slides: slides.length, part, parts }))}
         <span className="lc-unseen">: {(heading ?? slide.blocks[0]!).textContent}</span>
       </span>
-      {slide.view === "question"
-        ? button("next", t.node("showAnswer"))
-        : button("next", "→", t.label("next"))}
+      {index === 0 && button("notes", t.node("notes"), t.label("notesLabel"))}
+      {hasCell(slide) && button("edit", t.node(isEditing ? "backToSlide" : "code"))}
+      {button("previous", "←", t.label("previous"))}
+      {button("next", "→", t.label(isQuestion ? "showAnswer" : "next"))}
       <Menu
         text={t("more")}
         label={t("moreLabel")}

@@ -28,6 +28,7 @@ export function StuckPanel({ hints, solution, choices, children }: StuckPanelPro
   }, [count]);
   return (
     <div className="lc-stuck" role="group" {...t.label("help")} tabIndex={-1} ref={panel}>
+      {hints.length === 0 && !solution && !children && <p>{t.node("noHints")}</p>}
       {hints.slice(0, count).map((hint, place) => (
         <div key={place} className="lc-stuck-hint" tabIndex={-1} ref={place === count - 1 ? newest : null}>
           <b>
