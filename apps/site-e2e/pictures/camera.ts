@@ -52,18 +52,23 @@ export class Camera {
     this.frames.push({ png, durationMs: earlierMs + durationMs });
   }
 
-  /** Films the page until something appears. The time in which nothing moves is left out. */
-  async rollUntil(sign: Locator): Promise<void> {
-    await this.runUntil(sign, async () => {
-      const png = await this.shoot();
-      if (!this.frames.at(-1)?.png.equals(png)) this.frames.push({ png, durationMs: frameMs });
-    });
+  /** Waits for the result of a run. The page's clock stays paused, because it would end a slow run. */
+  async cutTo(sign: Locator): Promise<void> {
+    await this.page.mouse.move(0, 0);
+    await expect(sign).toBeVisible();
+    await this.page.clock.runFor(speed * frameMs);
   }
 
   /** Cuts to the moment at which something appears. The pointer leaves the picture, so that it covers nothing. */
   async skipUntil(sign: Locator): Promise<void> {
     await this.page.mouse.move(0, 0);
-    await this.runUntil(sign, () => this.aim());
+    for (let elapsedMs = 0; elapsedMs < longestWaitMs; elapsedMs += speed * frameMs) {
+      await this.page.clock.runFor(speed * frameMs);
+      await expect(this.page.locator(".lc-scene-player[aria-busy=true]")).toHaveCount(0);
+      if (await sign.isVisible()) return;
+      await this.aim();
+    }
+    throw new Error(`${sign} did not appear within ${longestWaitMs} ms. Has the lesson changed?`);
   }
 
   /** Moves the pointer to a target, and clicks it. */
@@ -76,10 +81,11 @@ export class Camera {
     await this.page.mouse.up();
   }
 
-  /** Selects some text in a focused field, and types over it. */
+  /** Selects some text in a field, and types over it. */
   async retype(field: Locator, before: string, after: string): Promise<void> {
     const start = (await field.inputValue()).indexOf(before);
     if (start < 0) throw new Error(`The code lacks ${before}. Has the lesson changed?`);
+    await field.focus();
     await field.evaluate(
       (element: HTMLTextAreaElement, range) => element.setSelectionRange(range.start, range.end),
       { start, end: start + before.length },
@@ -91,16 +97,6 @@ export class Camera {
       await this.hold(frameMs);
     }
     await this.hold(400);
-  }
-
-  private async runUntil(sign: Locator, onFrame: () => Promise<void>): Promise<void> {
-    for (let elapsedMs = 0; elapsedMs < longestWaitMs; elapsedMs += speed * frameMs) {
-      await this.page.clock.runFor(speed * frameMs);
-      await expect(this.page.locator(".lc-scene-player[aria-busy=true]")).toHaveCount(0);
-      if (await sign.isVisible()) return;
-      await onFrame();
-    }
-    throw new Error(`${sign} did not appear within ${longestWaitMs} ms. Has the lesson changed?`);
   }
 
   /** Keeps the subject in the picture, even if the page scrolls or grows. */

@@ -64,7 +64,7 @@ test("the site has no secret of a graded exercise, and its receipt is graded", a
   const exercise = page.locator("#exercise-double");
   await expect(exercise).toContainText("More tests follow");
   await button(exercise, "Stuck?").click();
-  await expect(exercise.locator(".lc-stuck")).toHaveText("Coming from Python?");
+  await expect(exercise.locator(".lc-stuck")).toHaveText(/^This task has no hints\.\s*Coming from Python\?$/);
   await course.cell("double").write("const double = (n: number) => n * 2;");
   await exercise.getByRole("button", { name: "Check" }).click();
   await exercise.getByRole("button", { name: "Download receipt" }).click();
