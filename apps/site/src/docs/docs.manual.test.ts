@@ -12,7 +12,7 @@ const search = createSearch(guideEntries({ entryPoints: [], guides }), guideRank
 const linksOf = (some) => some.flatMap(({ lesson }) => Object.values(lesson.targets).map(({ url }) => url));
 
 describe("the guides", () => {
-  test.each(["write-a-protocol", "typescript", "debugging", "gallery"])(
+  test.each(["testing-services", "typescript", "debugging", "lesson-syntax"])(
     "have only live examples in %s",
     (name) => {
       const { body, cells } = guides.find(({ slug }) => slug === name)!.lesson;
@@ -29,14 +29,14 @@ describe("the guides", () => {
     ["python", "typescript/"],
     ["java", "typescript/"],
     ["debug", "debugging/"],
-    ["share link", "notebook/#share"],
+    ["share link", "debugging/#share"],
   ])("are found by “%s”", (question, place) => {
     expect(search(question)[0]?.entry.url).toBe(`/docs/${place}`);
   });
 
   test.each([
     ["Canvas", "grading"],
-    ["can I use the course offline", "saved-work"],
+    ["can I use the course offline", "tour"],
     ["how do I print a value to debug my handler", "debugging"],
     ["how do I give a student an extension", "grading"],
     ["how do I deploy to GitHub Pages", "publishing"],
@@ -52,7 +52,7 @@ describe("the guides", () => {
   });
 
   test("link to each other and to the reference of protocols", () => {
-    expect(linksOf(guides)).toEqual(expect.arrayContaining(["/docs/games/", "/docs/protocols/raft/"]));
+    expect(linksOf(guides)).toEqual(expect.arrayContaining(["/docs/exercises/", "/docs/protocols/raft/"]));
   });
 });
 

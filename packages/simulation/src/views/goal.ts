@@ -27,7 +27,13 @@ export type GoalFaults = Readonly<
 type Faults = GoalFaults & {
   /** Limits `lose` and `delay` to the messages between these two nodes, in either direction. */
   readonly between?: readonly [string, string];
-  /** How late a message can be. The opponent also tries such long delays on a repair, but only against the first check. */
+  /**
+   * How late a message can be: ten minutes by default, unless the model allows less (an hour for services). Against the answer to an
+   * exercise, the opponent tries delays of 10 seconds and of this length, and also ends them just before and after each event that
+   * they span. They count only against the checks that the solution keeps under them, up to the longest delay under which it could be
+   * judged. An edited cell has no such baseline: it faces long delays only if this option is given, and only against the first check,
+   * or against the goal in a game without checks. A button and a listed attack keep their own length.
+   */
   readonly longestDelayMs?: number;
 };
 
@@ -77,11 +83,26 @@ type GoalRules = {
   readonly attack?: boolean;
 };
 
-/** A task for the reader of a scene. */
+/**
+ * A task for the reader of a scene. Usually the reader wins by breaking the first of the scene's `checks`.
+ *
+ * In **a game without checks**, the functions below decide. Use them if a win is not a flaw in the code, as in "Survive a crash",
+ * or if it happens in the middle of a run. If both `when` and `atEnd` are given, either one wins. With neither, a violated property
+ * or a wrong result wins. An exception never wins. In such a game, `true` in `faults` includes the messages of clients, and
+ * `faults: {}` leaves only the buttons. If the scene also has `checks`, the functions take precedence, and for a repair their win
+ * counts against the first check.
+ *
+ * Without `checks` and `attacks`, **Attack my code** plays the `solution`, and then tries the buttons and menus at every step. It stays
+ * within `moves`. Without that limit, it makes up to three moves, or as many as the solution has.
+ */
 export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   /** Whether an event reaches the goal. Without `when` and `atEnd`, breaking the first of the scene's `checks` does, or else a violation or a wrong answer. */
   when?(event: SceneEvent<State, Message, Operation>): boolean | undefined;
-  /** Whether the outcome reaches the goal. It sees the last event, once the run has settled or is at its horizon. */
+  /**
+   * Whether the outcome reaches the goal; use it if the task says "gone", "never" or "stuck". It sees the last event, once no message or
+   * timer is pending, or else at the horizon. Set `horizonMs` for a protocol with heartbeats, because the default is only derived from
+   * the length and the delays of the run.
+   */
   atEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
   /** The caption of the winning event. An empty one is replaced by a generated caption. */
   won?(event: SceneEvent<State, Message, Operation>): string;
@@ -89,8 +110,31 @@ export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   missed?(end: SceneEvent<State, Message, Operation>): string | undefined | false;
   /** Whether no further move can win this play. The scene then does not ask for one. */
   isDeadEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
+  /**
+   * The second round. It needs an `exercise` or a `proof`, unless an exercise names the scene. If the `exercise` has the same code as
+   * the game, set `attack: false` and fold the game's cell, so that readers repair the code in one place.
+   *
+   * **`attacks`** give only the order of the moves, as in `[["Lose", "Lose", "Crash A"]]` with
+   * `moves: { Lose: { lose: "*" }, "Crash A": { crash: "A" } }`. The opponent chooses each moment and each message, and the goal's
+   * `moves` and `faults` do not limit it. **Check** tries only the `solution` and these attacks, so the captions must fit them. List
+   * only moves that the model allows, and three or four in an attack. In a game with `inputs`, the attacks apply to the initial values,
+   * and other values get the ordinary search. The opponent's crashes lose all unsynced writes, so give the model's `storage` a time for
+   * writes to catch a response that leaves before its `sync()`. The search does not try every timing; an `exercise` can be stricter.
+   *
+   * In **a round with a `proof`**, no repair can exist, and readers try before they read why. After a win, the `cell` gets the frame
+   * of an exercise, with `text` as its task, and **Check** attacks the edit. Keep that cell short, so that it fits on a phone with the
+   * verdict. After a first try, **Stuck?** links to the proof. No edit earns points, and no exercise can name the scene.
+   *
+   * The optional folder `repairs/ID/` beside the lesson belongs to the cell ID that shows the game, or to its first game with a second
+   * round. Its `hints.md` has hints, separated by lines of `---`, and is the only file that the site contains. Each `wrong-NAME.ts` has
+   * a doc comment that says why the attempt is wrong, and then the whole edited cell. `lightcone check` requires that it loses, or
+   * fails the duty or a check, without throwing. With `--quick`, it tests only the first attempt.
+   */
   readonly repair?: Repair;
-  /** In a second round with a `proof`: what an attempt must still achieve, so that doing nothing is refuted. */
+  /**
+   * Only in a second round with a `proof`: what an attempt must still achieve, because code that does nothing breaks no rule. The
+   * opponent runs the reader's code, and shows the `text` if `atEnd` returns false. The author's own code must meet the duty.
+   */
   readonly duty?: {
     /** A sentence, such as "Without faults, the phone must hear that its photo is saved." */
     readonly text: string;

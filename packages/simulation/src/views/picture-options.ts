@@ -96,10 +96,28 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
   /**
    * Conditions that must hold at the end of the run. A check gets the last states of the nodes, the answers to the clients' requests and
    * the last event. It returns true, or a sentence that says what is wrong. Breaking the first check wins a game, and a repair
-   * must keep all of them.
+   * must keep all of them. The opponent follows these rules:
+   *
+   * - It first judges the run without a move. If a check fails there, and the run never ends or leaves a request without a result
+   *   although nothing crashed, it stops, and the other checks are untested. So a scene needs no guard against an endless loop.
+   * - If a client of a service gets no result in a run without faults, and no check notices, the last check fails.
+   * - If only a service's endless timer is left and the checks hold, a run ends after three simulated minutes or 300 events without
+   *   a change of state.
+   * - In a run that is too large, it injects faults only into the first of similar events, and treats all clients as one. A crash
+   *   then singles out only the latest call with each receiver and method. It loses all calls only in a play with up to about 80 faults.
+   * - Outside of generated scenarios, a crash never loses a response, a handler's message, or anything in a model with reliable links.
+   * - Other random numbers change only the draws of the nodes, not those of the network or the clients. A scene with `scenarios` needs no such
+   *   searches. Like those with long delays, they can only refute a repair, so they need not finish.
+   * - After a first failure, it searches only a little longer, so other checks may stay untested.
+   * - The `reason` of a failure is the check's id, unless `fails` gives another. Of the other details of `fails`, only `advice` counts.
+   * - If the answer throws before `drawn`, its run is shown only if the protocol has a `picture`.
    */
   readonly checks?: SceneChecks<State, Message, Operation>;
-  /** Further runs in which a repair must keep the checks. A key, such as "On another day", begins the verdict on its runs. */
+  /**
+   * Further runs in which a repair must keep the checks. A key, such as "On another day", begins the verdict on its runs. Each is drawn
+   * with its own options, and cannot have cases itself. From the scene's goal, it takes `text`, `moves`, `faults`, `horizonMs`, and the
+   * `moves` and `attacks` of `repair`. If a scene has no goal and its own run passes, it shows the shortest case that breaks the earliest check.
+   */
   readonly cases?: SceneCases;
   /** For a case: false leaves it unattacked, so the opponent only judges its own run. */
   readonly attack?: boolean;
