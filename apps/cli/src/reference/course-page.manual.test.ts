@@ -17,10 +17,10 @@ test("the example is valid, and has every top-level key that is meant for author
 });
 
 test.each([
-  "### `labs`\n\nType: list of strings or objects, optional.",
+  "### `labs`\n\nType: list of strings or objects.\n",
   '- `from` (`"lightcone"`, required)',
   "- `exercises` (map from names to numbers, default `{}`)",
-  "  - `tries` (integer, optional)",
+  "  - `tries` (integer)",
   "    - `question` (string, required)",
 ])("a key appears at its depth, with its type and default: %j", (start) => {
   expect(coursePage()).toContain(`\n${start}`);

@@ -13,10 +13,10 @@ const introduction = [
   "# `course.json`",
   "Look up any key of `course.json`, the file that lists your course's lessons, labs and assignments and holds its settings.",
   "## An example",
-  "Only `title`, `description` and `parts` are required. This course also uses the optional settings:",
+  "Only `title`, `description` and `parts` are required. This course also uses the optional keys:",
   `\`\`\`json\n${courseExample}\`\`\``,
   "## Settings of the course",
-  "The file is strict JSON, without comments. The paths of files and folders begin at its own folder. If a key is unknown or has a wrong value, `lightcone check` names the line and says what to write. [Your editor](managing-a-course.md#your-editor) shows the descriptions below as you type.",
+  "The file is strict JSON, without comments, and its paths are relative to its own folder. A key is optional unless it is listed as required. [Your editor](managing-a-course.md#your-editor) shows the descriptions below as you type.",
   "Colors, logos and fonts have a file of their own, [`theme.json`](themes-and-components.md#the-theme).",
 ];
 
@@ -24,8 +24,8 @@ const introduction = [
 const guides: Readonly<Record<string, string>> = {
   parts:
     "[Use our lessons and labs](managing-a-course.md#use-our-lessons-and-labs), [Pictures of the parts](themes-and-components.md#pictures-of-the-parts) and [Rename](writing-lessons.md#rename)",
-  labs: "[Writing labs](writing-labs.md)",
-  assignments: "[Assignments and grading](grading.md)",
+  labs: "[Labs](writing-labs.md)",
+  assignments: "[Grade](grading.md)",
   syllabus: "[A syllabus](managing-a-course.md#a-syllabus)",
   defaultPlan: "[how readers follow it](practice.md#follow-a-plan)",
   language: "[Languages](languages.md)",
@@ -62,7 +62,7 @@ function listItemOf(key: SchemaKey): string {
 function factsOf({ schema, isRequired }: SchemaKey): string {
   const type = typeOf(schema);
   if (isRequired) return `${type}, required`;
-  if (schema.default === undefined) return `${type}, optional`;
+  if (schema.default === undefined) return type;
   return `${type}, default \`${JSON.stringify(schema.default)}\``;
 }
 

@@ -1,4 +1,4 @@
-/** Behavior that recordings of a real cluster have shown; see docs/real-processes.md. */
+/** Behavior that recordings of a real cluster have shown; see packages/tools/recorder/README.md. */
 import {
   type Fault,
   partition,
