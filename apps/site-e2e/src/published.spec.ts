@@ -14,7 +14,7 @@ const root = join(import.meta.dirname, "../../..");
 
 /** Only the output goes elsewhere: to `public/course` in this folder. */
 async function buildByManual(folder: string): Promise<void> {
-  const manual = await readFile(join(root, "docs/publishing.md"), "utf8");
+  const manual = await readFile(join(root, "docs/managing-a-course.md"), "utf8");
   const recipe = /^\$ npx --no lightcone (build .*--out public\/course.*)$/m.exec(manual)?.[1];
   expect(recipe, "the manual's command for a sub-path").toBeDefined();
   const args = recipe!.split(" ").map((word) => (word === "public/course" ? join(folder, word) : word));

@@ -39,8 +39,8 @@ describe("the guides", () => {
     ["can I use the course offline", "tour"],
     ["how do I print a value to debug my handler", "debugging"],
     ["how do I give a student an extension", "grading"],
-    ["how do I deploy to GitHub Pages", "publishing"],
-    ["how do I turn a lesson into slides", "presenting"],
+    ["how do I deploy to GitHub Pages", "managing-a-course"],
+    ["how do I turn a lesson into slides", "managing-a-course"],
   ])("answer “%s” among the first three results", (question, slug) => {
     const urls = search(question).map(({ entry }) => entry.url);
     expect(urls.slice(0, 3)).toContainEqual(expect.stringContaining(`/docs/${slug}/`));

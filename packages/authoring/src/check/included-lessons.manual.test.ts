@@ -1,4 +1,4 @@
-/** The examples in "Managing a course" bring the lessons that they list, and no others. */
+/** The examples in "Run a course" bring the lessons that they list, and no others. */
 import { textsOf } from "@lightcone/mdx";
 import { expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";

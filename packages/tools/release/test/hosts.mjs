@@ -1,5 +1,5 @@
 // @ts-check
-/** Publishes a course as docs/publishing.md says, with local stand-ins for the hosts. */
+/** Publishes a course as docs/managing-a-course.md says, with local stand-ins for the hosts. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,12 +1,12 @@
 // @ts-check
-/** Reads the guides on making and publishing a course, so that the proof runs the commands that readers see. */
+/** Reads the guides on making and running a course, so that the proof runs the commands that readers see. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../src/places.mjs";
 
 const tutorial = "docs/your-own-course.md";
-const files = [tutorial, "docs/managing-a-course.md", "docs/publishing.md"];
+const files = [tutorial, "docs/managing-a-course.md"];
 
 /** @typedef {{ introduction: string, language: string, code: string }} Block A code block, with the paragraph before it. */
 

@@ -4,12 +4,16 @@ import { copyReleasedFiles } from "@lightcone/config/releases";
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { root } from "../src/places.mjs";
+import { basename } from "node:path";
 import { readCourse } from "./browser.mjs";
+import { section } from "./manual.mjs";
 import { quoted } from "./terminal.mjs";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
+
+// The upgrade runs only if it is named. Its blocks are read at once, so that a proof without it does not report them as unused.
+const upgrade = section("Upgrade a course");
+const commands = [...upgrade.commands(0), ...upgrade.commands(1)];
 
 /**
  * Builds a release from the history, and returns the path of its tarball.
@@ -35,7 +39,6 @@ export async function proveUpgrade(terminal, earlier, current) {
   await terminal.run("npx --no lightcone check"); // it also fills the cache with the earlier results
   assertInstalled(terminal, earlier);
 
-  const commands = readFileSync(join(root, "docs/upgrading.md"), "utf8").match(/(?<=^\$ ).*/gm) ?? [];
   for (const command of commands) {
     if (command.endsWith(" record")) await terminal.run("npx --no lightcone build"); // the earlier recordings suffice, too
     if (!command.startsWith("rm ")) await terminal.run(command);
