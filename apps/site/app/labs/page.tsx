@@ -23,7 +23,7 @@ export default async function Labs() {
         lessons={read.labs.map((lab) => labEntry(lab, read).listed)}
       >
         <h1>{t.node("labs")}</h1>
-        <p>{t.rich("labsLead", linkTo("/docs/labs/"))}</p>
+        <p>{t.rich("labsLead", linkTo("/docs/tour/#labs"))}</p>
         {read.labs.map((lab) => (
           <LabCard key={lab.name} lab={lab} course={read} />
         ))}

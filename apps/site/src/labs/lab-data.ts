@@ -35,7 +35,7 @@ export async function labData(
   const partOf = assigned.map(({ id, title }) =>
     toMarkdown(exerciseText.parts("partOf", { title: { markdown: link(title, assignmentPath(id)) } })),
   );
-  links.push(link(t("howLabsWork"), "/docs/labs/"));
+  links.push(link(t("howLabsWork"), "/docs/tour/#labs"));
   const reading = toMarkdown(t.parts("readFirst", { links: { markdown: links.join(" · ") } }));
   const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference, scene }) => {
     const stage = {

@@ -1,5 +1,5 @@
 /**
- * The service worker of an exported course; `docs/saved-work.md` describes it. It knows no version of the course: each page
+ * The service worker of an exported course; `docs/tour.md` describes it. It knows no version of the course: each page
  * names its own files. Therefore a new worker can replace an old one at once, even while old pages are open.
  */
 import { answerChangingFile, answerData, answerFixedFile, answerSandbox } from "./answer-file.ts";
