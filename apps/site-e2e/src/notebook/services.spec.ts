@@ -35,6 +35,6 @@ test("a service is a scene that takes a fault, and an event leads to its await",
   await scene.button("Next").click();
   await scene.button("Next").click();
   await scene.inspect();
-  await scene.button(/^Show the await in line 2 of /).click();
+  await scene.button(/^Show the await in line 2$/).click();
   await expect(course.page.locator(".lc-light-input:focus")).toHaveValue(get);
 });

@@ -1,4 +1,5 @@
-import { type Execution, handlerOf } from "@lightcone/diagrams/executions";
+import { readSite } from "@lightcone/base";
+import { type Execution, type Handler, handlerOf } from "@lightcone/diagrams/executions";
 import { type PropsWithChildren, useContext, useMemo } from "react";
 import { showLine } from "../../ui/page/show-line.ts";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
@@ -18,19 +19,37 @@ export function HandlerLink({ execution, event }: Props) {
   const handler = handlerOf(execution, event);
   if (handler === null) return null;
   const go = jump?.(handler);
-  const isAwait = handler[0] === "await";
-  const name = isAwait ? (
+  if (go) return <HandlerButton handler={handler} onClick={go} />;
+  if (handler[0] !== "await" || shownBy === null)
+    return <p className="lc-handler">Handled by {nameOf(handler)}</p>;
+  const own = jump && findLastOwnAwait(execution, event, jump);
+  return own && <JumpButton onClick={own.go}>Show the code that {own.node} ran last</JumpButton>;
+}
+
+/** For an `await`, it names only the line: the page does not show the ids of its cells, and the button leads to the right one. */
+export function HandlerButton({
+  handler,
+  onClick,
+}: {
+  readonly handler: Handler;
+  readonly onClick: () => void;
+}) {
+  const site = handler[0] === "await" ? readSite(handler[1]!) : null;
+  return (
+    <JumpButton onClick={onClick}>
+      Show {site === null ? <>{nameOf(handler)} in the code</> : nameOf(["await", `line ${site.line}`])}
+    </JumpButton>
+  );
+}
+
+const nameOf = (handler: Handler) =>
+  handler[0] === "await" ? (
     <>
       the <code>await</code> in {handler[1]}
     </>
   ) : (
     <code>{handler.join(".")}</code>
   );
-  if (go) return <JumpButton onClick={go}>Show {name} in the code</JumpButton>;
-  if (!isAwait || shownBy === null) return <p className="lc-handler">Handled by {name}</p>;
-  const own = jump && findLastOwnAwait(execution, event, jump);
-  return own && <JumpButton onClick={own.go}>Show the code that {own.node} ran last</JumpButton>;
-}
 
 const JumpButton = ({ onClick, children }: PropsWithChildren<{ readonly onClick: () => void }>) => (
   <p className="lc-handler">
