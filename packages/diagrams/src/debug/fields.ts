@@ -3,6 +3,7 @@ import type { Execution, Value } from "@lightcone/simulation";
 import { linksOf, valueAt } from "@lightcone/simulation/parts";
 import { isSame } from "../same.ts";
 import { fieldName, isList } from "../words/inspect.ts";
+import { factsIn, isServiceState, WAITS_FOR } from "../words/service-state.ts";
 
 /** A field of a node's state. An empty path is the whole state. */
 export type StateField = { readonly node: number; readonly path: readonly string[] };
@@ -14,8 +15,9 @@ const most = 40;
 
 /** The fields of a state and, after all of them, their parts: `log`, `next`, `log[2]`, `next.B`. */
 export function fieldsIn(state: Value | undefined): NamedPath[] {
+  const facts = factsIn(state);
   const partsOf = ({ name, path }: NamedPath): NamedPath[] => {
-    const value = valueAt(state, path);
+    const value = valueAt(facts, path);
     if (typeof value !== "object" || value === null) return [];
     const named = (key: string) =>
       isList(value) ? `${name}[${key}]` : `${name && `${name}.`}${fieldName(key)}`;
@@ -24,7 +26,8 @@ export function fieldsIn(state: Value | undefined): NamedPath[] {
       .map((key) => ({ name: named(key), path: [...path, key] }));
   };
   const fields = partsOf({ name: "", path: [] });
-  return [{ name: "state", path: [] }, ...fields, ...fields.flatMap(partsOf)];
+  const waiting = isServiceState(state) ? [{ name: WAITS_FOR, path: ["waitsFor"] }] : [];
+  return [{ name: "state", path: [] }, ...fields, ...waiting, ...fields.flatMap(partsOf)];
 }
 
 /** The nearest event before or after `from` that changes the field or gives it its first value; null if there is none. */

@@ -5,6 +5,7 @@ import { grouped } from "../shown/numbers.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { duration } from "../words/duration.ts";
 import { inspect } from "../words/inspect.ts";
+import { shownState } from "../words/service-state.ts";
 import { describeCause } from "../words/step-words.ts";
 import { brief } from "../words/visible.ts";
 
@@ -37,7 +38,9 @@ export function sharedViewSentence(runs: Runs, names: readonly [string, string],
   const [first, second] = steps.map((step, run) => {
     if (step === undefined) return `In ${names[run]}, ${name} took no further step.`;
     const state =
-      causes[0] === causes[1] ? ` and had the state ${inspect(runs[run]!.states[step.after] ?? null)}` : "";
+      causes[0] === causes[1]
+        ? ` and had the state ${inspect(shownState(runs[run]!.states[step.after] ?? null))}`
+        : "";
     return `In ${names[run]}, ${name} ${causes[run]} at ${duration(step.at)}${state}.`;
   });
   const shared = same === 1 ? "first step" : `first ${grouped(same)} steps`;

@@ -3,6 +3,7 @@ import type { Execution, StateView } from "@lightcone/simulation";
 import { timetableOf } from "../space-time/timetable.ts";
 import { defaultRoleAndTerm, defaultView } from "./default-view.ts";
 import { type RoleLabel, roleLabelOf } from "./role-label.ts";
+import { shownState } from "../words/service-state.ts";
 import { english } from "../words/wording.ts";
 
 type Change = { readonly event: number; readonly view: StateView };
@@ -44,7 +45,7 @@ const stateAfter = ({ states, events }: Execution, event: number) => states[even
  * changes with their events too, so `asOf` can name a later one of those.
  */
 export const viewAt = (execution: Execution, event: number, asOf = event): StateView =>
-  storedView(execution, event, asOf) ?? defaultView(stateAfter(execution, event));
+  storedView(execution, event, asOf) ?? defaultView(shownState(stateAfter(execution, event)));
 
 /** The role and term of that view. It does not look at the rest of a state, so it is fast enough for all events. */
 export const roleLabelAt = (execution: Execution, event: number, t = english): RoleLabel | null =>

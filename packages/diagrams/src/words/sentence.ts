@@ -1,10 +1,11 @@
 import { listed, plainCount } from "@lightcone/base";
-import type { Execution } from "@lightcone/simulation";
+import type { Execution, Value } from "@lightcone/simulation";
 import { duration } from "./duration.ts";
 import { inspect } from "./inspect.ts";
 import { nodeName } from "./message.ts";
+import { isServiceState, shownState, WAITS_FOR } from "./service-state.ts";
 import { stateChange } from "./state-change.ts";
-import { broken, describeCause, isOfService, sends, timersSet } from "./step-words.ts";
+import { broken, describeCause, sends, timersSet } from "./step-words.ts";
 
 /**
  * An event in words, for screen readers and the inspector: "At 153 ms, node B received Ack from A (sent at 100 ms, 53
@@ -31,16 +32,22 @@ const MOST_CHANGES = 3;
 function stateText(execution: Execution, event: number): string {
   const step = execution.events[event];
   if (step === undefined || step.kind === "crash") return "";
-  if (step.before === null) return `Its first state is ${inspect(execution.states[step.after] ?? null)}.`;
+  if (step.before === null) return firstStateText(execution.states[step.after] ?? null);
   const changes = changeWords(execution, event, MOST_CHANGES);
   return changes.length === 0 ? "Its state did not change." : `Its state changed: ${listed(changes)}.`;
 }
 
+function firstStateText(state: Value): string {
+  const text = inspect(shownState(state));
+  return isServiceState(state) && text === "{}" ? "" : `Its first state is ${text}.`;
+}
+
 /** The fields that an event has changed: "acks from 0 to 1". */
 export function changeWords(execution: Execution, event: number, limit: number): string[] {
-  const isLine = (field: string) => field === "resumedAt" && isOfService(execution, event);
-  const changes = stateChange(execution, event).filter(({ field }) => !isLine(field));
+  const changes = stateChange(execution, event);
   const shown = changes.slice(0, limit).map(({ field, before, after }) => {
+    if (field === WAITS_FOR)
+      return after === null ? `no longer waits for ${before}` : `now waits for ${after}`;
     if (before === null) return `${field} is now ${after}`;
     return after === null ? `${field} was removed` : `${field} from ${before} to ${after}`;
   });

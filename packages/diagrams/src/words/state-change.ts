@@ -1,6 +1,7 @@
 import type { Execution, Value } from "@lightcone/simulation";
 import { isSame } from "../same.ts";
 import { fieldName, inspect, isRecord } from "./inspect.ts";
+import { describeAwaited, factsIn, WAITS_FOR } from "./service-state.ts";
 
 /**
  * One field that a step changed. Null means that the field did not exist. A state that is not a record is shown as the
@@ -20,7 +21,14 @@ export function stateChange(execution: Execution, event: number): readonly Chang
   const step = execution.events[event];
   if (step === undefined || step.before === step.after) return [];
   const before = step.before === null ? undefined : execution.states[step.before];
-  return changes("", before, execution.states[step.after], DEPTH);
+  const after = execution.states[step.after];
+  return [...changes("", factsIn(before), factsIn(after), DEPTH), ...waitingChanges(before, after)];
+}
+
+function waitingChanges(old: Value | undefined, fresh: Value | undefined): Change[] {
+  const before = describeAwaited(old);
+  const after = describeAwaited(fresh);
+  return before === after ? [] : [{ field: WAITS_FOR, before, after }];
 }
 
 /** The depth to which records are compared field by field. Deeper ones are compared as a whole. */

@@ -36,7 +36,7 @@ export function describeCause(execution: Execution, event: number): string {
   }
 }
 
-export const isOfService = ({ events, states }: Execution, event: number): boolean =>
+const isOfService = ({ events, states }: Execution, event: number): boolean =>
   resumedAtIn(states[events[event]!.after]) !== undefined;
 
 /** The messages that a step sent, with equal ones combined: "sent RequestVote(term: 1) to B and C (lost)". */

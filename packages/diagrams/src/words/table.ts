@@ -1,6 +1,7 @@
 import type { Execution } from "@lightcone/simulation";
 import { trimmed } from "./duration.ts";
 import { nodeName } from "./message.ts";
+import { WAITS_FOR } from "./service-state.ts";
 import { stateChange } from "./state-change.ts";
 import { broken, describeCause, sends, timersSet } from "./step-words.ts";
 
@@ -39,6 +40,6 @@ export function table(
 function changesText(execution: Execution, event: number): string[] {
   return stateChange(execution, event).map(({ field, before, after }) => {
     if (before === null) return `${field}: ${after}`;
-    return `${field}: ${before} → ${after ?? "gone"}`;
+    return `${field}: ${before} → ${after ?? (field === WAITS_FOR ? "nobody" : "gone")}`;
   });
 }

@@ -1,6 +1,7 @@
 import type { Execution, Value } from "@lightcone/simulation";
 import { isSame } from "../same.ts";
 import { fieldName, inspect, isRecord } from "./inspect.ts";
+import { shownState } from "./service-state.ts";
 
 /** A field of a node's state before and after a step; null if the state did not have the field then. */
 export type Field = {
@@ -25,8 +26,8 @@ export function fieldsAround({ events, states }: Execution, event: number): Fiel
 
 /** Compares two states field by field, in the order of the second. Undefined means that there is no state. */
 export function fieldsBetween(before: Value | undefined, after: Value | undefined): Field[] {
-  const old = entriesOf(before);
-  const fresh = entriesOf(after);
+  const old = entriesOf(shownState(before));
+  const fresh = entriesOf(shownState(after));
   return [...new Set([...fresh.keys(), ...old.keys()])].map((key) => {
     const was = old.get(key);
     const is = fresh.get(key);

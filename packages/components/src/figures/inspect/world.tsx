@@ -1,5 +1,5 @@
 import { cutText } from "@lightcone/base";
-import { latestBy, statePicture, type Layout, type Value } from "@lightcone/diagrams/executions";
+import { latestBy, shownState, statePicture, type Layout, type Value } from "@lightcone/diagrams/executions";
 import { memo, useState } from "react";
 import { nodeOf } from "../nodes.tsx";
 
@@ -29,6 +29,6 @@ export function FullStates({ layout, event }: WorldProps) {
 const longest = 20_000;
 
 function allOf(state: Value | undefined): string {
-  const text = JSON.stringify(state, null, 2) ?? "";
+  const text = JSON.stringify(shownState(state), null, 2) ?? "";
   return text.length > longest ? cutText(text, longest) : text;
 }
