@@ -1,4 +1,4 @@
-/** The lists come from the code, so a new element, layout, field or output fails here until the gallery shows it. */
+/** The lists come from the code, so a new element, layout, field or output fails here until the guide shows it. */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { locate, read } from "./examples.ts";
@@ -6,22 +6,22 @@ import { loadFile } from "./run-cells.ts";
 
 const namesIn = (text, pattern) => [...text.matchAll(pattern)].map((found) => found.at(-1));
 
-const pictures = readdirSync(locate("docs/recorded/gallery"))
+const pictures = readdirSync(locate("docs/recorded/lesson-syntax"))
   .filter((name) => name.endsWith(".json"))
-  .flatMap((name) => JSON.parse(read(`docs/recorded/gallery/${name}`)).outputs)
+  .flatMap((name) => JSON.parse(read(`docs/recorded/lesson-syntax/${name}`)).outputs)
   .flatMap(({ shown }) => shown ?? []);
 
 function expectAll(names, shown) {
   expect(names.length).toBeGreaterThan(5);
   expect(
     names.filter((name) => !shown.includes(name)),
-    "missing in docs/gallery.md",
+    "missing in docs/lesson-syntax.md",
   ).toEqual([]);
 }
 
-test("the gallery has a preview of every element", async () => {
+test("the syntax guide has a preview of every element", async () => {
   const { textElements } = await loadFile("packages/mdx/src/text/element-names.ts");
-  const previews = namesIn(read("docs/gallery.md"), /^(`+)mdx preview\n([^]*?)^\1$/gm);
+  const previews = namesIn(read("docs/lesson-syntax.md"), /^(`+)mdx preview\n([^]*?)^\1$/gm);
   expectAll(textElements, namesIn(previews.join(), /<(\w+)/g));
 });
 
