@@ -64,3 +64,13 @@ test("Next keeps its place at the last step, where another click changes nothing
   expect(await player.getAttribute("data-step")).toBe(String(steps - 1));
   expect(await player.locator(".lc-scene-time button").allTextContents()).toEqual(["Back", "Next", "Replay"]);
 });
+
+test("on a phone, Inspect keeps its place in the row when Scene appears", async () => {
+  await showNew(page, "short");
+  await page.locator(".lc-scene").hover();
+  const inspect = page.locator("[data-step]").getByRole("button", { name: "Inspect" });
+  const { x } = await inspect.boundingBox();
+  await inspect.click();
+  await page.getByRole("button", { name: "Scene", exact: true }).waitFor();
+  expect((await inspect.boundingBox()).x).toBe(x);
+});
