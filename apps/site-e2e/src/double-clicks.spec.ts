@@ -49,3 +49,25 @@ test("text that has moved under the pointer is not selected, but other text is @
   await page.locator("#moved").dblclick();
   expect(await readSelection()).not.toBe("");
 });
+
+test("a double click saves a file once, and a later click or key saves it again @quick", async ({
+  course,
+  page,
+}) => {
+  await course.open("lessons/scenes/");
+  const files: string[] = [];
+  page.on("download", (file) => files.push(file.suggestedFilename()));
+  const save = page.getByRole("button", { name: "Export all saved work" }).last();
+  await save.dblclick();
+  await expect.poll(() => files.length).toBeGreaterThan(0);
+  await save.click();
+  await save.press("Enter");
+  await expect.poll(() => files.length).toBeGreaterThan(2);
+
+  // Downloads start in order, so a copy would have come before this file.
+  await page.evaluate(() =>
+    Object.assign(document.createElement("a"), { href: "data:,", download: "last.txt" }).click(),
+  );
+  await expect.poll(() => files.at(-1)).toBe("last.txt");
+  expect(files.slice(0, -1)).toHaveLength(3);
+});

@@ -39,6 +39,31 @@ export function guardDoubleClicks(view: Window): void {
 
   view.addEventListener("mousedown", judge, true);
   for (const type of ["mousedown", "click", "dblclick"] as const) view.addEventListener(type, discard, true);
+  guardDownloads(view);
+}
+
+/** A double click saves each file once. This watches the downloads and not their buttons, because a file may be ready only after both clicks. */
+function guardDownloads(view: Window): void {
+  const saved = new Set<string>();
+  let isRepeated = false;
+
+  function notePress({ isTrusted, detail }: UIEvent) {
+    if (!isTrusted) return; // a script starts a download with a click of its own
+    isRepeated = detail > 1;
+    if (!isRepeated) saved.clear();
+  }
+
+  function discardCopy(event: MouseEvent) {
+    const link = findControl(event.target);
+    if (!(link instanceof HTMLAnchorElement) || !link.hasAttribute("download")) return;
+    if (!event.isTrusted) event.stopImmediatePropagation(); // other listeners would take it for a press of the reader
+    const file = link.download || link.href;
+    if (isRepeated && saved.has(file)) event.preventDefault();
+    saved.add(file);
+  }
+
+  for (const type of ["mousedown", "click", "keydown"] as const) view.addEventListener(type, notePress, true);
+  view.addEventListener("click", discardCopy, true);
 }
 
 function isIntended(press: Press, last: Press, page: Document): boolean {

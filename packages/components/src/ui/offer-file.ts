@@ -4,7 +4,9 @@ export function offerFile(name: string, content: BlobPart, type: string): void {
   const link = document.createElement("a");
   link.href = url;
   link.download = name;
+  document.body.append(link); // so that the site's guard against double clicks sees the click
   link.click();
+  link.remove();
   // The browser reads the file later. It has surely started after a minute.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -1,6 +1,6 @@
 import { receiptFileName, receiptMessages, type ReceiptSubject } from "@lightcone/base";
 import type { AssignmentReceipt } from "@lightcone/cells/exercises";
-import { useEffect, useId, useRef, useState, type MouseEvent, type ReactNode } from "react";
+import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { offerFile } from "../../ui/offer-file.ts";
 import type { StudentName } from "../../session/saved-work/student-name.ts";
@@ -56,11 +56,13 @@ export function DownloadForm(props: DownloadProps) {
       if (field.current?.value === "") field.current.value = name; // the reader may already be typing
     });
   }, [names, takesFocus]);
+  const lastKnownName = useRef("");
   useEffect(() => {
-    if (!knownName) return undefined;
+    const name = knownName ?? "";
     const input = field.current!;
-    input.value = knownName;
-    return () => void (input.value = "");
+    // A name that was typed here keeps its spaces and its cursor.
+    if (name !== lastKnownName.current && name !== input.value.trim()) input.value = name;
+    lastKnownName.current = name;
   }, [knownName]);
   const download = () => {
     const student = field.current!.value.trim();
@@ -73,7 +75,6 @@ export function DownloadForm(props: DownloadProps) {
     <form
       className="lc-panel lc-receipt"
       {...t.mark()}
-      onClickCapture={discardSecondClick}
       onSubmit={(event) => {
         event.preventDefault();
         if (warning === undefined) download();
@@ -89,6 +90,9 @@ export function DownloadForm(props: DownloadProps) {
           autoComplete="name"
           maxLength={200}
           aria-describedby={`${id}why`}
+          onChange={({ currentTarget }) =>
+            names.rememberStudentName(currentTarget.value.trim(), { isDraft: hasVariants === true })
+          }
         />
         <button type="submit" className="lc-button lc-button-main" disabled={receipt === null}>
           {t.node("download")}
@@ -110,11 +114,4 @@ export function DownloadForm(props: DownloadProps) {
       <div role="status">{downloaded === content && t.node("nextStep", { file })}</div>
     </form>
   );
-}
-
-/** A double click on a button saves one receipt. */
-function discardSecondClick(event: MouseEvent) {
-  if (event.detail < 2 || !(event.target as Element).closest("button")) return;
-  event.preventDefault();
-  event.stopPropagation();
 }

@@ -1,4 +1,5 @@
 import { expect as expectPage } from "@playwright/test";
+import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { setStage, type Stage, theme } from "../../../test/stage.ts";
 
@@ -33,21 +34,21 @@ test.each([360, 1280])("a check shows no total, and does not move Download at %i
   expect(await download.boundingBox()).toEqual(place);
 });
 
-test("a double click saves one receipt", async () => {
+test("a typed name survives a reload, and gets into the receipt", async () => {
   const page = await (await stage.reader()).newPage();
+  const name = page.getByLabel("Your name");
   await page.goto("/");
+  await see(page.getByRole("button", { name: "Download" })).toBeEnabled();
+  await name.pressSequentially("Ada  Lace");
+  for (const _ of "ace") await name.press("ArrowLeft");
+  await name.pressSequentially("ovel");
+  await see(name).toHaveValue("Ada  Lovelace");
+  await page.reload();
+  await see(name).toHaveValue("Ada  Lovelace");
   await page.getByRole("button", { name: "Download" }).click();
-  const files = await page.evaluateHandle(() => {
-    const made: unknown[] = [];
-    const { createObjectURL } = URL;
-    URL.createObjectURL = (file) => {
-      made.push(file);
-      return createObjectURL(file);
-    };
-    return made;
-  });
-  await page.getByRole("button", { name: "Download anyway" }).dblclick();
-  expect(await files.evaluate((made) => made.length)).toBe(1);
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download anyway" }).click();
+  expect(await readFile(await (await download).path(), "utf8")).toContain("Ada  Lovelace");
 });
 
 test("students take turns in one browser", async () => {
