@@ -63,7 +63,7 @@ test("an anchor opens its fold, and print shows all folds @quick", async ({ cour
   await expect(stepOfPath).toBeInViewport();
 });
 
-test("Back returns to an open path, and a new visit starts with closed folds @quick", async ({
+test("Back and a reload return to an open path, and a new visit starts with closed folds @quick", async ({
   course,
   page,
 }) => {
@@ -74,6 +74,8 @@ test("Back returns to an open path, and a new visit starts with closed folds @qu
   await step.click();
   await expect(page).toHaveURL(/lessons/);
   await page.goBack();
+  await expect(step).toBeInViewport();
+  await page.reload();
   await expect(step).toBeInViewport();
 
   await course.open();

@@ -27,6 +27,12 @@ test.describe("the search", () => {
     await page.keyboard.press("Enter");
     await expect(page).toHaveURL(/\/lessons\/system-models\/#slow-or-dead/);
     await expect(page.getByText("The two executions are")).toBeInViewport();
+
+    await page.goBack();
+    await button.click();
+    await expect(field).toHaveValue("indistingishable execution");
+    await page.keyboard.type("clock"); // the words are selected
+    await expect(field).toHaveValue("clock");
   });
 
   test("finds names in code, reports when there are no results, and Escape closes it @quick", async ({

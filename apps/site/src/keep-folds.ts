@@ -4,7 +4,7 @@ const served = 'main details:not([class*="lc-"], [class*="lc-"] *)';
 type Place = { readonly areOpen: readonly boolean[]; readonly top: number };
 
 /**
- * Back and Forward return to a page with its folds as the reader left them. A browser that loads the page again restores only
+ * Back, Forward and a reload return to a page with its folds as the reader left them. A browser that loads the page again restores only
  * the distance from the top, which is another place while the folds are closed.
  */
 export function keepFolds(view: Window): void {
@@ -32,7 +32,7 @@ export function keepFolds(view: Window): void {
 
   view.addEventListener("pagehide", save);
   const [arrival] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  if (arrival?.type !== "back_forward") return;
+  if (arrival?.type !== "back_forward" && arrival?.type !== "reload") return;
   if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", restore);
   else restore();
 }

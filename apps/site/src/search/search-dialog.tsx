@@ -4,6 +4,7 @@ import { useMessages } from "@lightcone/components/language";
 import { NotLoaded } from "@lightcone/components/loading";
 import { useId, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent } from "react";
 import { addressOf, echoOf, excerptOf } from "./excerpt.ts";
+import { readLastWords, rememberWords } from "./last-words.ts";
 import type { Found } from "./search-entries.ts";
 import { maxShown } from "./site-search.ts";
 import { type SearchState, useSearch } from "./use-search.ts";
@@ -13,6 +14,7 @@ import { ErrorBoundary } from "@lightcone/components/error-boundary";
 export type SearchDialogProps = {
   /** The folder of the host in which the site is served. */
   readonly base: string;
+  /** What the reader has typed before the field arrived. It replaces the last words. */
   readonly initialWords: string;
   readonly onClose: () => void;
 };
@@ -34,19 +36,24 @@ function Dialog({ base, initialWords, onClose }: SearchDialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
-  const [words, setWords] = useState(initialWords);
+  const [words, setWords] = useState(() => initialWords || readLastWords());
   const [chosen, setChosen] = useState(0);
   const search = useSearch(base, words, chosen);
   const shown = search.found.slice(0, maxShown);
 
   useLayoutEffect(() => {
     dialog.current?.showModal();
-    field.current?.setSelectionRange(initialWords.length, initialWords.length);
+    // The last words are selected, so that typing replaces them. After early typing, the cursor is at the end.
+    field.current?.setSelectionRange(initialWords.length, words.length);
   }, []);
 
   const idOf = (place: number) => `${list}-${place}`;
   const optionAt = (place: number) => document.getElementById(idOf(place));
   const close = () => dialog.current?.close();
+  const leaveForResult = () => {
+    rememberWords(words);
+    close();
+  };
   const choose = (place: number) => {
     setChosen(place);
     optionAt(place)?.scrollIntoView({ block: "nearest" });
@@ -107,7 +114,7 @@ function Dialog({ base, initialWords, onClose }: SearchDialogProps) {
             found={each}
             isChosen={place === chosen}
             onPoint={() => setChosen(place)}
-            onOpen={close}
+            onOpen={leaveForResult}
           />
         ))}
       </div>
