@@ -169,14 +169,19 @@ describe("a template does what its text says:", () => {
 });
 
 // `examples.test.ts` checks the values in the guide. Readers also copy its examples into cells.
-test("each example of the guide is a cell with correct types and an output", { tags: "deep" }, async () => {
-  const examples = examplesIn(read("docs/write-a-protocol.md"));
-  const cells = examples.map(({ code }, place) => ({ id: `example-${place}`, source: code }));
-  expect(problemsOf(cells)).toEqual([]);
-  const kinds: string[] = [];
-  for (const { id } of cells)
-    kinds.push(
-      ...(await outputsOf(cells, id)).map((each) => (each.kind === "shown" ? each.shown.type : each.kind)),
-    );
-  expect(kinds.join(" ")).toBe("value value execution value execution execution value sweep chart");
-});
+test(
+  "each example of “Write a protocol” is a cell with correct types and an output",
+  { tags: "deep" },
+  async () => {
+    const sections = read("docs/testing-services.md").split(/^## /m);
+    const examples = examplesIn(sections.find((section) => section.startsWith("Write a protocol\n"))!);
+    const cells = examples.map(({ code }, place) => ({ id: `example-${place}`, source: code }));
+    expect(problemsOf(cells)).toEqual([]);
+    const kinds: string[] = [];
+    for (const { id } of cells)
+      kinds.push(
+        ...(await outputsOf(cells, id)).map((each) => (each.kind === "shown" ? each.shown.type : each.kind)),
+      );
+    expect(kinds.join(" ")).toBe("value value execution value execution execution value sweep chart");
+  },
+);

@@ -19,7 +19,7 @@ test("cells, and so the site's reference, search and editor, know only published
 });
 
 test("the manual lists every entry point", () => {
-  const listed = mentionedIn("docs/package.md");
+  const listed = mentionedIn("docs/simulation-model.md");
   expect(published.filter((name) => !name.includes("/protocols/") && !listed.includes(name))).toEqual([]);
 });
 

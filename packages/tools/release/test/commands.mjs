@@ -41,8 +41,8 @@ export async function proveCommands({ path, run }) {
     /1 warning\b.*\/docs\/none\//s,
   );
 
-  const guide = readFileSync(join(root, "docs/large-runs.md"), "utf8");
-  writeFileSync(path("pings.ts"), /```ts [^\n]*\n(.*?)```/s.exec(guide)?.[1] ?? "");
+  const guide = readFileSync(join(root, "docs/exploration.md"), "utf8");
+  writeFileSync(path("pings.ts"), /```ts from=\S*pings\.ts\n(.*?)```/s.exec(guide)?.[1] ?? "");
   const sweep = "sweep pings.ts --count 100";
   for (const part of [1, 2]) await lightcone(`${sweep} --part ${part}/2`);
   // In an asynchronous network, ping suspects nodes that are alive.

@@ -1,4 +1,4 @@
-/** Runs the files of "Testing async code" as its reader would: in a project of their own, with Vitest. */
+/** Runs the files of "Find a bug in a service" as its reader would: in a project of their own, with Vitest. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { findPackageJSON } from "node:module";
@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 
-const guide = readFileSync(new URL("../../../../../docs/testing-async-code.md", import.meta.url), "utf8");
+const guide = readFileSync(new URL("../../../../../docs/testing-services.md", import.meta.url), "utf8");
 
 /** A file's name begins the paragraph above its code. */
 const printedFiles = Object.fromEntries(
@@ -15,6 +15,12 @@ const printedFiles = Object.fromEntries(
     .map(([, name, code]) => [name, code]),
 );
 const repair = /fencing check[^\n]*\n\n```typescript\n(.*?)^```/ms.exec(guide)[1];
+const counterexample = /### Read the counterexample.*?```text\n(.*?)^```/ms.exec(guide)[1];
+const scenarios = /```typescript\n(scenarios: .*?)^```/ms.exec(guide)[1];
+
+const repaired = printedFiles["simulated.ts"].replace("write(number, token) {\n", `$&${repair}`);
+const testWithScenario = `import { delay, scripted } from "lightcone/simulation";
+${printedFiles["app.test.ts"].replace("testService(services, {\n", `$&${scenarios}`)}`;
 
 const reexport = (module) => `export * from "${import.meta.resolve(module)}";`;
 
@@ -27,6 +33,7 @@ const lightcone = {
   "node_modules/lightcone/index.js": reexport("../../root.ts"),
   "node_modules/lightcone/node.js": reexport("../index.ts"),
   "node_modules/lightcone/services.js": reexport("@lightcone/services"),
+  "node_modules/lightcone/simulation.js": reexport("@lightcone/simulation"),
 };
 
 function runVitest(files) {
@@ -60,13 +67,23 @@ function runVitest(files) {
 test("the example finds the lock without fencing", { timeout: 300_000 }, () => {
   expect(Object.keys(printedFiles)).toEqual(["app.ts", "simulated.ts", "app.test.ts"]);
   const { status, output } = runVitest(printedFiles);
-  expect(output).toContain("“no number repeats” is violated");
+  for (const line of counterexample.trim().split("\n")) expect(output).toContain(line.trim());
+  expect(status).toBe(1);
+});
+
+test("the guide's scenario finds the same bug", { timeout: 300_000 }, () => {
+  const { status, output } = runVitest({ ...printedFiles, "app.test.ts": testWithScenario });
+  expect(output).toMatch(/✗ a write outlives its lease.*\n.*“no number repeats” is violated/);
   expect(status).toBe(1);
 });
 
 test("the example passes with the guide's repair", { timeout: 300_000 }, () => {
-  const repaired = printedFiles["simulated.ts"].replace("write(number, token) {\n", `$&${repair}`);
-  const { status, output } = runVitest({ ...printedFiles, "simulated.ts": repaired });
+  const { status, output } = runVitest({
+    ...printedFiles,
+    "simulated.ts": repaired,
+    "app.test.ts": testWithScenario,
+  });
+  expect(output).toContain("✓ a write outlives its lease");
   expect(output).toContain("✓ the service stays correct under harsh faults");
   expect(status, output).toBe(0);
 });

@@ -115,6 +115,18 @@ export type ServiceOptions<State> = ServiceSetting<State> &
     /**
      * For async services, further seeds, which are negative, stall a node or a message beyond the timeouts and lifetimes of the code, for at
      * most this long. Default 330,000, but 0 with `untilMs`, and in `serviceChecks` unless the modules are loaded.
+     *
+     * Each kind of message stalls in each way three times: twice for longer than any two of the code's times, with and
+     * without retries in between, and once for just longer than one of them, or for as long as it may. That takes at least
+     * 60 seeds, and about 10 for each kind of message, in proportion to `seeds`. The clients rest for most of a stall and
+     * work again shortly before it ends, so their retries can be minutes late.
+     *
+     * The code's times include constant expressions such as `5 * MINUTE`. For loaded modules, a pass and a verdict of no
+     * progress list them; set `recoverMs` if one is missing. The test cannot read the numbers of a cell, and assumes 10,
+     * 30 and 60 seconds there.
+     *
+     * `targets` applies to stalls too, and `harsh` keeps them with "stragglers", "pauses" and "crashes". A seed whose
+     * `vary` adds faults has no stall.
      */
     readonly longestStallMs?: number;
     /** The kinds of faults for these seeds. Default: all that the model allows, but no "duplicates" for loaded modules. */

@@ -3,7 +3,7 @@ import { countProblems } from "./counts.ts";
 
 const workspace = (readme: string, protocols: string) => [
   { path: "README.md", text: readme },
-  { path: "docs/protocols.md", text: protocols },
+  { path: "docs/simulation-model.md", text: protocols },
   { path: "content/course.json", text: '{ "parts": [{ "lessons": [{}, {}] }, { "lessons": [{}] }] }' },
   { path: "content/claims.json", text: "[{}, {}]" },
   { path: "content/lessons/a/b/exercises/c/start.ts", text: "" },
@@ -20,6 +20,6 @@ test("reports a wrong number and a missing protocol", () => {
   const readme = "2 lessons with 1 exercises, 1 protocols and 2 published results";
   expect(countProblems(workspace(readme, ""))).toEqual([
     "README.md: the current number is 3 lessons",
-    "docs/protocols.md: add the protocol ping",
+    "docs/simulation-model.md: add the protocol ping",
   ]);
 });

@@ -18,7 +18,7 @@ export function countProblems(files: readonly File[]): string[] {
       .filter(([what, count]) => !text("README.md").includes(`${count} ${what}`))
       .map(([what, count]) => `README.md: the current number is ${count} ${what}`),
     ...protocols
-      .filter((name) => !text("docs/protocols.md").includes(`/${name}/README.md)`))
-      .map((name) => `docs/protocols.md: add the protocol ${name}`),
+      .filter((name) => !text("docs/simulation-model.md").includes(`/${name}/README.md)`))
+      .map((name) => `docs/simulation-model.md: add the protocol ${name}`),
   ];
 }
