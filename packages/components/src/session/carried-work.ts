@@ -4,6 +4,7 @@ import { renameImports } from "@lightcone/cells/former-names";
 import { isInputChanged } from "./current-inputs.ts";
 import { valueOf } from "./inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
+import { omitSolutions } from "./saved-work/authors-solution.ts";
 import { isEdited } from "./saved-work/cell-work.ts";
 
 export type CarriedWork = {
@@ -17,7 +18,7 @@ export type CarriedWork = {
 
 /** The work on a cell or an exercise; null if the reader has changed nothing. */
 export function workOn(state: LessonState, id: string): CarriedWork | null {
-  const cell = state.cells[id]!;
+  const cell = omitSolutions(state).cells[id]!;
   const inputs = Object.entries(state.inputs)
     .filter(([key]) => isInputChanged(state, key))
     .map(([key, input]) => [input.name, valueOf(input, state.answers[key])] as const);

@@ -49,11 +49,11 @@ export function createExerciseMarks(lesson: Lesson, store: Store, savedWork: Sav
   return {
     checks,
     /** Updates a mark after a check that the reader has asked for. Returns whether the answer has passed. */
-    noteCheck(id: string): boolean {
+    noteCheck(id: string, isOfSolution: boolean): boolean {
       const state = store.get();
       const outcome = readOutcome(state, id);
       if (typeof outcome === "object") {
-        savedWork.complete(id, outcome.receipt, checks);
+        savedWork.complete(id, outcome.receipt, checks, isOfSolution);
         return true;
       }
       const { run } = state.cells[toTestId(id)]!;

@@ -18,6 +18,7 @@ import { expectationOf, rehearsalOf } from "./rehearsal.ts";
 import { createRelations } from "./relations.ts";
 import { createRunner, type Ending, type RunOptions } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
+import { showsSolution } from "./saved-work/authors-solution.ts";
 import { makeOptionKeys } from "./saved-work/option-keys.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
 import { createStore } from "./store.ts";
@@ -209,8 +210,9 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     check(id) {
       asked += 1;
       savedWork.save();
+      const isOfSolution = showsSolution(store.get().cells[id]!);
       void runCheck(id).then(() => {
-        if (marks.noteCheck(id))
+        if (marks.noteCheck(id, isOfSolution))
           savedWork.trust.grant({ id, source: acceptedSource(store.get(), id)! }, store.get().cells[id]!);
         const { scene } = store.get().references[id]!;
         if (scene !== undefined) illustrate(id, scene);

@@ -8,6 +8,7 @@ import { followOptions } from "./saved-work/option-keys.ts";
 import { withoutSecondTry } from "./saved-work/second-try.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
 import { createSaveTimer } from "./saved-work/save-timer.ts";
+import { createSolutionCover } from "./saved-work/solution-cover.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
 import { createTrust, type Texts, type Trust } from "./saved-work/trust.ts";
 import { newId, type NewVersion, type Text } from "./saved-work/versions.ts";
@@ -16,6 +17,7 @@ import {
   isStanding,
   noWork,
   ofLesson,
+  readMarkedCode,
   type Change,
   type Done,
   type Json,
@@ -41,6 +43,8 @@ export type SavedWork = StudentName & {
   choose(cell: string, text: Text): void;
   /** The reader deletes one of the other versions. */
   discard(cell: string, version: Version): void;
+  /** Whether the page shows starters in place of an author's solutions. No draft is lost by this. */
+  coverSolutions(isCovered: boolean): void;
   /** The reader answers a question. */
   answer(id: string, answer: Json): void;
   /** A new answer is about to replace this question's saved one, which the review must still know, with its time. */
@@ -53,8 +57,8 @@ export type SavedWork = StudentName & {
   isInputShown(id: string): boolean;
   /** Gives such an input the reader's own value again. */
   restoreInput(id: string): void;
-  /** The reader has solved an exercise or a game. The receipt proves it; null if there is none. `checks` is as in `Done`. */
-  complete(id: string, receipt: Json, checks?: string): void;
+  /** The reader has solved an exercise or a game. The receipt proves it; null if there is none. The rest is as in `Done`. */
+  complete(id: string, receipt: Json, checks?: string, isOfSolution?: boolean): void;
   /** The code of a mark has failed these checks. */
   lapse(mark: Done, checks: string): void;
   /** Saves all unsaved work now. */
@@ -105,6 +109,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     parts.texts,
   );
   const timer = createSaveTimer(saveAll, later);
+  const cover = createSolutionCover(store, { save: saveAll, refresh: () => void refresh() });
   let hasLoaded = false;
   const loading = Promise.withResolvers<void>();
   const answeredAt = new Map<string, number>();
@@ -228,7 +233,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
   function reconcileAll({ edits, answers, progress }: Work) {
     const { cells } = store.get();
     for (const [cell, work] of Object.entries(cells)) {
-      const kept = edits.filter((version) => version.cell === cell);
+      const kept = cover.omit(edits.filter((version) => version.cell === cell));
       if (kept.length + work.seen.length + work.others.length === 0) continue;
       trust.noteLoading(cell);
       show(cell, reconcile(work, kept, !hasLoaded));
@@ -267,6 +272,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       applySteps({ [cell]: choose(workOf(cell), text, newVersion(cell)) });
     },
     discard: (cell, version) => applySteps({ [cell]: discard(workOf(cell), version) }),
+    coverSolutions: cover.set,
     answer(id, answer) {
       store.dispatch({ type: "recalled", answers: { ...store.get().answers, [id]: answer } });
       const savedAt = Date.now();
@@ -302,9 +308,12 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       showInput(id, value);
       timer.noteChange();
     },
-    complete(id, receipt, checks) {
-      const row = { lesson, id, doneAt: findMark(store.get(), id)?.doneAt ?? Date.now(), receipt };
-      keepMark(checks === undefined ? row : { ...row, checks });
+    complete(id, receipt, checks, isOfSolution = false) {
+      const earlier = findMark(store.get(), id);
+      const row = { lesson, id, doneAt: earlier?.doneAt ?? Date.now(), receipt };
+      const mark = checks === undefined ? row : { ...row, checks };
+      const repeatsSolution = earlier?.isOfSolution && readMarkedCode(earlier) === readMarkedCode(mark);
+      keepMark(isOfSolution || repeatsSolution ? { ...mark, isOfSolution: true } : mark);
     },
     lapse: (mark, checks) => keepMark({ ...mark, checks, hasLapsed: true }),
     save: saveAll,

@@ -46,7 +46,7 @@ function adviseFormerSlug(name: string, known: readonly string[], course: Course
   if (namesakes.length === 0 || namesakes.some(isInLesson)) return null;
   const choices = namesakes.map((task) => `\`${task}\``).join(" or ");
   return (
-    `Did you mean ${choices}? If you have renamed or split the lesson, add \`"${former}"\` to \`formerSlugs\` in its new entry, ` +
+    `Did you mean ${choices}? If you have renamed or split the lesson, add \`"formerSlugs": ["${former}"]\` to its new entry, ` +
     "so that links, saved work and receipts follow it. The assignment can then stay as it is. Otherwise correct the name here."
   );
 }

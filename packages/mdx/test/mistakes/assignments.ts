@@ -51,7 +51,7 @@ export const assignments: readonly Mistake[] = [
     broken: changed({ exercises: { "time/vote": 1 } }),
     fixed,
     message:
-      'course.json:6:57 the assignment `one` has `time/vote`, which is not an exercise of the course — Did you mean `clocks/vote`? If you have renamed or split the lesson, add `"time"` to `formerSlugs` in its new entry, so that links, saved work and receipts follow it. The assignment can then stay as it is. Otherwise correct the name here.',
+      'course.json:6:57 the assignment `one` has `time/vote`, which is not an exercise of the course — Did you mean `clocks/vote`? If you have renamed or split the lesson, add `"formerSlugs": ["time"]` to its new entry, so that links, saved work and receipts follow it. The assignment can then stay as it is. Otherwise correct the name here.',
   },
   {
     name: "an unknown lab",

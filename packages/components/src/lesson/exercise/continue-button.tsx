@@ -1,6 +1,7 @@
 import { exerciseMessages } from "@lightcone/base";
 import { useEffect, useState } from "react";
 import type { ExerciseData } from "../../session/lesson.ts";
+import { showsSolution } from "../../session/saved-work/authors-solution.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { Label } from "../../ui/label.tsx";
 import { useLesson } from "../../ui/page/context.ts";
@@ -18,7 +19,8 @@ export function ContinueButton({ id, previous }: Props) {
   useEffect(() => void savedWork.loaded.then(() => setWorkLoaded(true)), [savedWork]);
   const step = state.cells[id]!;
   const earlier = state.cells[previous.id]!;
-  const isOffered = isWorkLoaded && !isEdited(step) && isEdited(earlier) && earlier.source !== step.source;
+  const hasAnswer = isEdited(earlier) && !showsSolution(earlier);
+  const isOffered = isWorkLoaded && !isEdited(step) && hasAnswer && earlier.source !== step.source;
 
   function copyAnswer() {
     if (!savedWork.trust.isOwn(previous.id)) savedWork.trust.noteLink(id);

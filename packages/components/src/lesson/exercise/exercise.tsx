@@ -4,6 +4,7 @@ import { toTestId } from "@lightcone/cells/exercises";
 import { useId, useRef, useState, type ReactNode } from "react";
 import { IsBesideContext } from "../../figures/context.ts";
 import { passedAnswer } from "../../session/accepted.ts";
+import { sharedSource } from "../../session/saved-work/authors-solution.ts";
 import { Label } from "../../ui/label.tsx";
 import { exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useLesson } from "../../ui/page/context.ts";
@@ -92,7 +93,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
       {previous && <ContinueButton id={id} previous={previous} />}
     </div>
   );
-  const help = <LoadedHelp exercise={exercise} answer={answer} />;
+  const help = <LoadedHelp exercise={exercise} answer={sharedSource(state.cells[id]!)} />;
   const verdict = useLoaded(editing || run.phase !== "none", () => import("./verdict-view.tsx"));
   const result = (
     <ErrorBoundary resetKeys={[run]}>

@@ -28,7 +28,7 @@ export function MarkRemarks({ id }: { readonly id: string }) {
       {(mark.hasLapsed || isUnchecked) && (
         <p className="lc-remark">{t.node(mark.hasLapsed ? "lapsed" : "testChanged")}</p>
       )}
-      {code !== source && (
+      {code !== source && !mark.isOfSolution && (
         <p className="lc-remark">
           {t.node("changedSince")}{" "}
           <button

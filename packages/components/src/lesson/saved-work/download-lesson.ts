@@ -1,6 +1,7 @@
 import type { EntryPoints } from "../../session/entry-points/entry-points.ts";
 import { offerFile } from "../../ui/offer-file.ts";
 import { sourcesSeenBy } from "../../session/environment.ts";
+import { omitSolutions } from "../../session/saved-work/authors-solution.ts";
 import type { LessonSession } from "../../session/session.ts";
 import { load } from "../../session/loading/loader.ts";
 
@@ -12,9 +13,10 @@ export async function downloadLesson(
   const { projectZip, sourcesFor } = await load(
     () => import("../../notebook-files/project/project-files.ts"),
   );
+  const state = omitSolutions(store.get());
   // The sources that later cells see, so that the project runs: an answer that has not passed is left out.
-  const seen = new Map(sourcesSeenBy(lesson.cells, store.get(), "").map((cell) => [cell.id, cell]));
-  const inputs = Object.entries(store.get().inputs).map(([id, { label }]) => ({ id, title: label }));
+  const seen = new Map(sourcesSeenBy(lesson.cells, state, "").map((cell) => [cell.id, cell]));
+  const inputs = Object.entries(state.inputs).map(([id, { label }]) => ({ id, title: label }));
   const cells = [...inputs, ...lesson.cells]
     .filter(({ id }) => seen.has(id))
     .map(({ id, title }) => ({ ...seen.get(id)!, title }));

@@ -4,6 +4,7 @@ import { unzipSync } from "fflate";
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { showNew, openLesson, setStage, type Stage } from "../../../test/stage.ts";
+import { solutionPrefix } from "../../session/saved-work/authors-solution.ts";
 
 type Lesson = Awaited<ReturnType<typeof openLesson>>;
 
@@ -259,4 +260,46 @@ test("the downloaded project has the current code of the cells", async () => {
   const file = (path: string) => Buffer.from(files[`${lesson.name}/${path}`] ?? []).toString();
   expect(file("cells/vote.ts")).toContain("const votes = 9;\n\nshow(votes >= quorum);");
   expect(file("lightcone/protocols/toy/index.ts")).toBe('export * from "../src/toy/index.ts";\n');
+});
+
+test("an author's draft of a solution stays out of projects, slides and paper, and comes back", async () => {
+  const { page, cell, edits } = await openLesson(await newReader());
+  const code = () => cell("vote").code();
+  await cell("vote").write(newVote);
+  await page.reload();
+  await expect.poll(edits).toHaveLength(1);
+  const draft = { ...(await edits())[0]!, original: `${solutionPrefix}const votes = 4;` };
+  await page.evaluate(async (version) => {
+    const opening = indexedDB.open("lightcone");
+    await new Promise((resolve) => (opening.onsuccess = resolve));
+    const writing = opening.result.transaction("edits", "readwrite");
+    const row = writing.objectStore("edits").openCursor();
+    row.onsuccess = () => row.result!.update(version);
+    await new Promise((resolve) => (writing.oncomplete = resolve));
+  }, draft);
+  await page.reload();
+  await expect.poll(code).toContain("votes = 9");
+
+  const downloading = page.waitForEvent("download");
+  await page.getByRole("button", { name: "More actions for this page" }).click();
+  await page.getByRole("menuitem", { name: "Download the lesson as a project" }).click();
+  const files = unzipSync(await readFile(await (await downloading).path()));
+  expect(Buffer.from(files["votes/cells/vote.ts"]!).toString()).toContain("votes = 3");
+
+  const printed = await page.evaluate(() => {
+    dispatchEvent(new Event("beforeprint"));
+    return document.querySelector("#cell-vote")!.textContent;
+  });
+  expect(printed).toContain("votes = 3");
+  expect(printed).not.toContain("votes = 9");
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  await expect.poll(code).toContain("votes = 9");
+
+  await page.evaluate(() => void (location.hash = "#slide=cell-vote"));
+  await expect.poll(code).toContain("votes = 3");
+  await page.reload();
+  await expect.poll(code).toContain("votes = 3");
+  await page.evaluate(() => void (location.hash = ""));
+  await expect.poll(code).toContain("votes = 9");
+  expect(await edits()).toEqual([draft]);
 });

@@ -40,7 +40,7 @@ test("a typed name survives a reload, and gets into the receipt", async () => {
   await page.goto("/");
   await see(page.getByRole("button", { name: "Download" })).toBeEnabled();
   await name.pressSequentially("Ada  Lace");
-  for (const _ of "ace") await name.press("ArrowLeft");
+  for (let step = 0; step < "ace".length; step++) await name.press("ArrowLeft");
   await name.pressSequentially("ovel");
   await see(name).toHaveValue("Ada  Lovelace");
   await page.reload();

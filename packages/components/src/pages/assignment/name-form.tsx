@@ -1,12 +1,13 @@
 import { assignmentMessages } from "@lightcone/base";
 import { normalizeName } from "@lightcone/cells/exercises";
 import { useEffect, useId, useState } from "react";
+import type { StudentName } from "../../session/saved-work/student-name.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
 type Props = {
   /** Missing until the saved work has been read. */
   readonly student: string | undefined;
-  readonly onName: (name: string) => void;
+  readonly onName: StudentName["rememberStudentName"];
 };
 
 /** Asks for the name from which the variants of drills derive. */
@@ -39,7 +40,10 @@ export function NameForm({ student, onName }: Props) {
           disabled={student === undefined}
           aria-describedby={`${id}why`}
           aria-invalid={isRefused}
-          onChange={({ currentTarget }) => setTyped(currentTarget.value)}
+          onChange={({ currentTarget: { value } }) => {
+            setTyped(value);
+            if (!hasName) onName(value.trim(), { isDraft: true }); // a correction waits for its button
+          }}
         />
         <button
           type="submit"

@@ -1,5 +1,6 @@
 /** Which block of the course the code in a cell is meant for. All functions are pure. */
 import type { Block } from "@lightcone/mdx/blocks";
+import { isSolution, solutionPrefix } from "../../session/saved-work/authors-solution.ts";
 import type { Text } from "../../session/saved-work/versions.ts";
 
 export type Part = Block["part"];
@@ -7,14 +8,8 @@ export type Part = Block["part"];
 /** `base` is the code that the file had when the edit began. */
 export type Edit = { readonly part: Part; readonly base: string; readonly source: string };
 
-/**
- * An exercise has one editor for its starter and its solution. The base of a solution is stored with this prefix, so that no reload,
- * other tab or restored version can take it for a starter.
- */
-const solutionPrefix = "/* lightcone: solution */\n";
-
 export function editOf({ source, original }: Text, isExercise: boolean): Edit {
-  if (isExercise && original.startsWith(solutionPrefix))
+  if (isExercise && isSolution({ source, original }))
     return { part: "solution", base: original.slice(solutionPrefix.length), source };
   return { part: isExercise ? "start" : "cell", base: original, source };
 }

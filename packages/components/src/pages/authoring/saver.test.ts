@@ -2,6 +2,9 @@ import type { BlockAnswer, BlockRequest } from "@lightcone/mdx/blocks";
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openLesson } from "../../../test/open-lesson.ts";
+import { workOn } from "../../session/carried-work.ts";
+import { sourcesSeenBy } from "../../session/environment.ts";
+import { omitSolutions } from "../../session/saved-work/authors-solution.ts";
 import { put } from "../../session/saved-work/versions.ts";
 import { createSaver } from "./saver.ts";
 import { words } from "./words.ts";
@@ -22,7 +25,12 @@ function course() {
 
   async function open(texts = browser.texts) {
     const shared = { title: "T", seed: 1, budget: 1000, position: { line: 1, column: 1 } };
-    const exercise = { start: files.start, solution: files.start, test: "1;", gradedNote: "Graded." };
+    const exercise = {
+      start: files.start,
+      solution: files.start,
+      test: "({ passes: add > 0, findings: [] });",
+      gradedNote: "Graded.",
+    };
     const page = openLesson(
       {
         slug: "a",
@@ -197,6 +205,61 @@ test("an edit of the solution stays one, after a reload and after a reset", asyn
   next.session.savedWork.choose("add", next.state().cells["add"]!.others[0]!);
   await next.save("add");
   expect(files).toMatchObject({ start: "const add = 0;", solution: "const add = 2;" });
+});
+
+test("a covered solution comes back, whether or not it is edited", async () => {
+  const { files, open, copies } = course();
+  const { session, saver, done, shown } = await open();
+  await done(saver.openSolution("add"));
+  for (const source of [files.solution, "const add = 2;"]) {
+    session.edit("add", source);
+    session.savedWork.coverSolutions(true);
+    expect(shown("add")).toBe(files.start);
+    await done(saver.followFiles());
+    expect(shown("add")).toBe(files.start);
+    session.savedWork.coverSolutions(false);
+    await done();
+    expect([shown("add"), saver.partOf("add")]).toEqual([source, "solution"]);
+  }
+  expect(copies()).toEqual(["const add = 2;"]);
+});
+
+test("slides get no solution from another tab, and an answer on a slide keeps the draft", async () => {
+  const { files, open, copies } = course();
+  const slides = await open();
+  slides.session.savedWork.coverSolutions(true);
+  const editor = await open();
+  await editor.done(editor.saver.openSolution("add"));
+  await editor.type("const add = 2;", "add");
+  await slides.done(slides.saver.followFiles());
+  expect(slides.state().cells["add"]).toMatchObject({ source: files.start, others: [] });
+
+  await slides.type("const add = 3;", "add");
+  slides.session.savedWork.coverSolutions(false);
+  await slides.done();
+  expect([slides.shown("add"), slides.saver.partOf("add")]).toEqual(["const add = 3;", "start"]);
+  expect(slides.state().cells["add"]!.others).toMatchObject([{ source: "const add = 2;" }]);
+  expect(copies().toSorted()).toEqual(["const add = 2;", "const add = 3;"]);
+});
+
+test("a solution is not shared, even after it has passed and its editor has gone", async () => {
+  const { files, open } = course();
+  const sharedBy = ({ session, state }, cell: string) =>
+    sourcesSeenBy(session.lesson.cells, omitSolutions(state()), cell).find(({ id }) => id === "add")!.source;
+  const page = await open();
+  await page.done(page.saver.openSolution("add"));
+  expect([sharedBy(page, "add"), workOn(page.state(), "add")]).toEqual([files.start, null]);
+  page.session.check("add");
+  page.saver.reset("add");
+  await page.rest();
+
+  const next = await open();
+  expect(next.state().done["add"]!.receipt).toMatchObject({ answer: files.solution });
+  expect(sharedBy(next, "")).toBe(files.start);
+  await next.type("const add = 2;", "add");
+  next.session.check("add");
+  await next.rest();
+  expect(sharedBy(next, "")).toBe("const add = 2;");
 });
 
 test("an open solution without an edit follows its file", async () => {

@@ -7,6 +7,7 @@ import { chainFor } from "../../session/chain.ts";
 import { sourcesSeenBy } from "../../session/environment.ts";
 import { valueOf } from "../../session/inputs.ts";
 import type { LessonSession } from "../../session/session.ts";
+import { omitSolutions } from "../../session/saved-work/authors-solution.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { inBrowser } from "../../session/saved-work/places.ts";
 import { newId, put } from "../../session/saved-work/versions.ts";
@@ -44,7 +45,7 @@ async function linkTo(made: NotebookDocument): Promise<string> {
 }
 
 function oneCell({ lesson, store }: LessonSession, cell: string): NotebookDocument {
-  const state = store.get();
+  const state = omitSolutions(store.get());
   const chain = chainFor(notebook, sourcesSeenBy(lesson.cells, state, cell), cell).cells;
   const sources = new Map(chain.map(({ id, source }) => [id, source]));
   const inputs = Object.entries(state.inputs).filter(([id]) => sources.has(id));
@@ -60,7 +61,7 @@ function oneCell({ lesson, store }: LessonSession, cell: string): NotebookDocume
 
 async function wholeLesson({ lesson, store }: LessonSession): Promise<NotebookDocument> {
   const written = await loadJson<NotebookDocument>(pageAddress(`lessons/${lesson.slug}/notebook.json`));
-  const { cells, inputs, answers } = store.get();
+  const { cells, inputs, answers } = omitSolutions(store.get());
   const blocks = written.blocks.map((block): Block => {
     if (block.kind === "text") return block;
     if (block.kind === "code") {

@@ -67,8 +67,7 @@ export function ShareDialog({ cell, onSaveFile, onClose }: ShareDialogProps) {
       {isReadable && link.length > limits.shortLink && (
         <p className="lc-notice">
           This link has {link.length.toLocaleString("en-US")} characters, and some programs cut links after{" "}
-          {limits.shortLink.toLocaleString("en-US")}. A file is safer, but it does not contain the faults of
-          pictures.
+          {limits.shortLink.toLocaleString("en-US")}. A file is safer.
         </p>
       )}
       {isReadable && !hasRun && (

@@ -23,9 +23,10 @@ export function openSavedTries(assignment: string, host: SessionParts) {
 
   const names: StudentName = {
     studentName: async () => student() || savedWork.studentName(),
-    rememberStudentName(name) {
+    rememberStudentName(name, { isDraft = false } = {}) {
       const { answers, done } = store.get();
       savedWork.rememberStudentName(name);
+      if (isDraft) return;
       store.dispatch({ type: "recalled", answers: { ...answers, [nameRow.id]: name }, done });
     },
   };

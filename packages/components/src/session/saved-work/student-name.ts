@@ -5,8 +5,8 @@ import { apply, noWork, type Answer, type Change } from "./work.ts";
 export type StudentName = {
   /** The name that the reader entered last; "" if there is none. */
   studentName(): Promise<string>;
-  /** Saves the name; "" removes it. */
-  rememberStudentName(name: string): void;
+  /** Saves the name; "" removes it. A draft is still being typed, so the variants on the screen do not follow it yet. */
+  rememberStudentName(name: string, options?: { readonly isDraft?: boolean }): void;
 };
 
 /** The name is an answer to no question of any lesson, so it needs no new kind of row. No lesson has this slug. */

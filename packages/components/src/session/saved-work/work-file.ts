@@ -67,6 +67,7 @@ export function readWorkFile(text: string, course = courseId, t = translator(res
       receipt: isJson,
       checks: optional(isText),
       hasLapsed: optional(isTruth),
+      isOfSolution: optional(isTruth),
     }),
   };
   if (problems.length > 0) return { ok: false, problems, isTechnical: true };

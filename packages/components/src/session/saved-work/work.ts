@@ -45,6 +45,8 @@ export type Done = {
   readonly checks?: string;
   /** That answer has failed those checks. The row stays, because it has the code, but it does not count. */
   readonly hasLapsed?: boolean;
+  /** That answer is an author's solution, which must not be shared. */
+  readonly isOfSolution?: boolean;
 };
 
 export const isStanding = ({ hasLapsed }: Done): boolean => !hasLapsed;
