@@ -15,6 +15,7 @@ import { getValues } from "./primordials.ts";
 import type { ServicesHelper } from "./services.ts";
 import { isProxy, type Names, wrapInProxies } from "./proxies.ts";
 import { replaceCode, type Transpiled } from "./transpile.ts";
+import { addCode } from "./additions.ts";
 
 /** The name under which the code of such a cell gets its `Hooks`. */
 export const hooksName = "lightcone$memory";
@@ -178,8 +179,7 @@ function getHookedCell(transpiled: Transpiled): Hooked {
 }
 
 function addHooks(transpiled: Transpiled): Hooked {
-  const { code } = transpiled;
-  const topLevel = readTopLevel(code);
+  const topLevel = readTopLevel(transpiled.code);
   const { variables, assignments } = topLevel;
   const additions = [
     { offset: 0, text: `${hooksName}.declare(()=>[${variables.join()}]);` },
@@ -188,12 +188,7 @@ function addHooks(transpiled: Transpiled): Hooked {
       { offset: end, text: ")" },
     ]),
   ].sort((a, b) => a.offset - b.offset);
-  const pieces = additions.map(
-    ({ offset, text }, at) => code.slice(additions[at - 1]?.offset, offset) + text,
-  );
-  const changes = additions.map(({ offset, text }) => [offset, offset, text.length] as const);
-  const withAdditions = pieces.join("") + code.slice(additions.at(-1)!.offset);
-  return { ...topLevel, transpiled: replaceCode(transpiled, withAdditions, changes) };
+  return { ...topLevel, transpiled: addCode(transpiled, additions) };
 }
 
 function readTopLevel(code: string): TopLevel {

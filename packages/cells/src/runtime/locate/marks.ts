@@ -10,6 +10,7 @@
  */
 import type { Frame } from "../stack.ts";
 import { findSites } from "./sites.ts";
+import { type Addition, applyAdditions } from "../additions.ts";
 
 export type Marks = {
   /** The functions that marked code calls, by their names in it. */
@@ -31,8 +32,6 @@ const mostMarks = 20_000_000;
 const enter = "lightcone$enter";
 const leave = "lightcone$leave";
 
-/** A text that was added before the character at this offset. */
-type Addition = { readonly offset: number; readonly text: string };
 type Marked = {
   readonly place: number;
   readonly code: string;
@@ -107,11 +106,6 @@ export function openMarks(): Marks {
     },
   };
 }
-
-const applyAdditions = (code: string, additions: readonly Addition[]): string =>
-  additions
-    .map(({ offset, text }, at) => code.slice(additions[at - 1]?.offset ?? 0, offset) + text)
-    .join("") + code.slice(additions.at(-1)?.offset ?? 0);
 
 /** The position at which an error was created, if that is in a cell. Code of the library has a `sourceURL`. */
 function findCreationFrame(cells: readonly Marked[], error: unknown): Frame | null {

@@ -1,10 +1,8 @@
 /** Makes the loops of a cell count their rounds. The counters are local variables, so a short loop calls nothing. */
 import { isNode, type Node, parseBody } from "../locate/sites.ts";
-import { replaceCode, type Transpiled } from "../transpile.ts";
+import type { Transpiled } from "../transpile.ts";
 import { firstRounds, watchName } from "./watch.ts";
-
-/** A text that is added before the character at this offset. It has no line break, so all lines stay. */
-type Addition = { readonly offset: number; readonly text: string };
+import { addCode, type Addition } from "../additions.ts";
 
 /** `for...in` is not listed, because it always ends. */
 const loopTypes = new Set(["WhileStatement", "DoWhileStatement", "ForStatement", "ForOfStatement"]);
@@ -24,12 +22,7 @@ export function instrumentLoops(transpiled: Transpiled): Transpiled {
 function addLoopCounters(transpiled: Transpiled): Transpiled {
   const { code } = transpiled;
   const additions = /\b(for|while)\s*\(/.test(code) ? listAdditions(transpiled) : [];
-  if (additions.length === 0) return transpiled;
-  const pieces = additions.map(
-    ({ offset, text }, at) => code.slice(additions[at - 1]?.offset, offset) + text,
-  );
-  const changes = additions.map(({ offset, text }) => [offset, offset, text.length] as const);
-  return replaceCode(transpiled, pieces.join("") + code.slice(additions.at(-1)!.offset), changes);
+  return additions.length === 0 ? transpiled : addCode(transpiled, additions);
 }
 
 /** The additions in the order of their offsets. */
