@@ -1,6 +1,6 @@
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
-import { readElement, type MdxElement } from "../text/elements.ts";
+import { isElement, type MdxElement, readElement } from "../text/elements.ts";
 import type { LessonIR, LessonProblem, Position } from "../model/ir.ts";
 import { idOf, textOf } from "../text/tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
@@ -178,9 +178,6 @@ function contentComplaint(element: MdxElement) {
     hint: "Move them out of its tags.",
   };
 }
-
-const isElement = (node: TreeNode): node is MdxElement =>
-  node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement";
 
 const isBlank = (node: TreeNode) => node.type === "text" && node.value.trim() === "";
 

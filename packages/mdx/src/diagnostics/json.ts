@@ -2,6 +2,7 @@ import { parse, type ParseError, printParseErrorCode } from "jsonc-parser";
 import { z } from "zod";
 import { readDocument, type Reading } from "./document.ts";
 import type { LessonProblem } from "../model/ir.ts";
+import { locateOffset } from "./problem.ts";
 
 /** The key `$schema` of a file that authors write. Only their editors read it. */
 export const schemaAddress = z
@@ -51,8 +52,7 @@ export function syntaxProblem(json: string, file: string): LessonProblem | null 
   } catch (error) {
     const first = findFirstError(json);
     const reason = first ? errorWords[printParseErrorCode(first.error)] : (error as Error).message;
-    const before = json.slice(0, first?.offset ?? 0).split("\n");
-    const at = { line: before.length, column: before.at(-1)!.length + 1 };
+    const at = locateOffset(json, first?.offset ?? 0);
     return { file, ...at, message: `this is not JSON: ${reason}`, hint: syntaxHint };
   }
 }

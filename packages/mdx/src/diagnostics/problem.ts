@@ -40,3 +40,9 @@ export const startOf = ({ position }: Placed): Position => ({
   column: position?.start.column ?? 1,
   ...(position?.start.file !== undefined && { file: position.start.file }),
 });
+
+/** The line and the column of the character at this offset. */
+export function locateOffset(text: string, offset: number): Position {
+  const lines = text.slice(0, offset).split("\n");
+  return { line: lines.length, column: lines.at(-1)!.length + 1 };
+}

@@ -6,7 +6,7 @@ import type { LessonCell, LessonDrill, LessonProblem, Notation } from "../model/
 import { didYouMean, nearest, typosBetween } from "../diagnostics/nearest.ts";
 import { findWords } from "../recovery/causes.ts";
 import { declaredNames } from "../recovery/sound-parts.ts";
-import type { MdxElement } from "../text/elements.ts";
+import { isElement, type MdxElement } from "../text/elements.ts";
 import { idOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";
 import { readExerciseFolder, strayFolders } from "./exercise-files.ts";
@@ -48,7 +48,7 @@ export function readExercises(
 
   visit(tree, (node) => {
     if (node.type === "heading") section = idOf(node) ?? section;
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    if (!isElement(node)) return;
     if (node.name !== "Exercise" && isMisspelledExercise(node.name)) isClear = false;
     const isDrill = node.name === "Drill";
     if (!isDrill && node.name !== "Exercise" && node.name !== "Quiz" && node.name !== "Predict") return;

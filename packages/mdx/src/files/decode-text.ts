@@ -1,5 +1,5 @@
 /** Reads the text of a file that an author has written, or says where it cannot be read. */
-import type { Loaded } from "../diagnostics/problem.ts";
+import { type Loaded, locateOffset } from "../diagnostics/problem.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { decodeLossily, decodeUnicode } from "./encodings.ts";
 
@@ -40,6 +40,7 @@ const lostCharacter: Words = {
 
 /** Reports a problem at the first unreadable character. */
 function refuseFile(file: string, text: string, words: Words): Loaded<never> {
-  const lines = text.slice(0, text.search(/[\0\uFFFD]/)).split(/\r\n?|\n/);
-  return { ok: false, problems: [{ file, line: lines.length, column: lines.at(-1)!.length + 1, ...words }] };
+  const normal = text.replace(/\r\n?/g, "\n");
+  const at = locateOffset(normal, normal.search(/[\0\uFFFD]/));
+  return { ok: false, problems: [{ file, ...at, ...words }] };
 }

@@ -2,7 +2,7 @@
 import { visit } from "unist-util-visit";
 import { importedNames } from "../components/read-imports.ts";
 import { allElements, isBlock, isHtmlElement, isVoid } from "../text/element-names.ts";
-import type { MdxElement } from "../text/elements.ts";
+import { isElement, type MdxElement } from "../text/elements.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { didYouMean, misspelled, suggest } from "../diagnostics/nearest.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
@@ -43,7 +43,7 @@ export function elementProblems(tree: Tree, file: string): LessonProblem[] {
   const inDrawings = new Set<TreeNode>();
   visit(tree, (node, _, parent) => {
     if ("name" in node && node.name === "svg") visit(node, (inner) => void inDrawings.add(inner));
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    if (!isElement(node)) return;
     const report: Report = (message, hint, at = node) => {
       const { line, column } = (at.position ?? node.position)!.start;
       problems.push({ file, line, column, message, hint });

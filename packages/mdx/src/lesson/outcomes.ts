@@ -4,7 +4,7 @@ import { suggest } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
 import type { Tree } from "../model/tree.ts";
-import { readElement } from "../text/elements.ts";
+import { isElement, readElement } from "../text/elements.ts";
 
 type Lesson = {
   readonly file: string;
@@ -16,7 +16,7 @@ type Lesson = {
 export function outcomeProblems(tree: Tree, { file, cells, mayBeCell }: Lesson): LessonProblem[] {
   const problems: LessonProblem[] = [];
   visit(tree, (node) => {
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    if (!isElement(node)) return;
     if (node.name !== "Outcome") return;
     // Another check reports an attribute that is missing or empty.
     const attribute = node.attributes.find((one) => "name" in one && one.name === "of");

@@ -27,7 +27,7 @@ import { outcomeProblems } from "./outcomes.ts";
 import { parseNote } from "./parse-note.ts";
 import { withoutCode, withoutMdxComments } from "../markdown/private-text.ts";
 import { readMentions } from "../text/mentions.ts";
-import { inFileOrder, isError } from "../diagnostics/problem.ts";
+import { inFileOrder, isError, locateOffset } from "../diagnostics/problem.ts";
 import { notationField } from "../text/notation.ts";
 import { finishTree, prepareFile, readNotation } from "./prepare-mdx.ts";
 import { withoutPrivateNotes } from "../private-notes/private-notes.ts";
@@ -165,12 +165,10 @@ function parseMarkdown(text: string, source: LessonSource): LessonReading {
   const prose = withoutCode(parseTree(rest, file).tree, rest).padStart(text.length);
   const element = (isLikeLesson ? anyElement : elementWithAnswers).exec(prose);
   if (element === null) return parseNote(isLikeLesson ? withoutMdxComments(text, prose) : text, source);
-  const lines = text.slice(0, element.index).split("\n");
   return refuse([
     {
       file,
-      line: lines.length,
-      column: lines.at(-1)!.length + 1,
+      ...locateOffset(text, element.index),
       message: `a Markdown file cannot have the element \`${element[1]}\``,
       hint: "Give the file the extension .mdx, also in course.json. To show the tag as text, put it in backticks.",
     },

@@ -8,6 +8,7 @@ import { namesIn } from "../components/code-names.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { standardNames, valueShown, type CodeNode } from "../components/shown-value.ts";
 import type { Tree } from "../model/tree.ts";
+import { isElement } from "../text/elements.ts";
 
 /**
  * The names in a lesson's text that would stop its page from being rendered: unknown elements, such as `<Note>`, and unknown
@@ -84,7 +85,7 @@ export function unknownNames(tree: Tree, standard: readonly string[], file: stri
         hint,
       });
     }
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    if (!isElement(node)) return;
     if (node.name !== null) element(node.name, at);
     if ([...readElsewhere, ...imported].some((name) => name === node.name?.split(".")[0])) return;
     for (const attribute of node.attributes) {

@@ -2,7 +2,7 @@
 import { visit } from "unist-util-visit";
 import { readCells } from "../text/cells.ts";
 import { elementProblems } from "../lesson/element-problems.ts";
-import { readElement, type MdxElement } from "../text/elements.ts";
+import { isElement, type MdxElement, readElement } from "../text/elements.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import type { Parentheses } from "../text/escaped-parentheses.ts";
 import type { LessonProblem } from "../model/ir.ts";
@@ -24,9 +24,6 @@ export const notebookElements: readonly string[] = [
 /** Whether an address is relative, or begins with `http:`, `https:` or `mailto:`. Browsers skip control characters in it. */
 export const isSafeAddress = (url: string): boolean =>
   !/\p{Cc}/u.test(url) && (/^(?:https?:\/\/|mailto:)/i.test(url) || !/^\s*(?:[^/?#]*:|[/\\]{2})/.test(url));
-
-export const isElement = (node: TreeNode): node is MdxElement =>
-  node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement";
 
 /** Whether a formula between two lines `$$` lacks the second one. It would take all later text. */
 const isOpenFormula = (node: TreeNode, text: string): boolean =>

@@ -11,8 +11,9 @@ import { cellOpening, normalized, piecesOf, trimmed, type Piece } from "./fences
 import { isBlock, isUsableName, notebookMistake } from "./is-notebook.ts";
 import { limits } from "./limits.ts";
 import { marksIn, tooManyMarks } from "./markup-limits.ts";
-import { isElement, parseText } from "./parse-text.ts";
+import { parseText } from "./parse-text.ts";
 import type { Block, NotebookDocument, Read } from "./types.ts";
+import { isElement } from "../text/elements.ts";
 
 /** The front matter of a notebook that has none of its own. It is true of every notebook, in case an author forgets it. */
 export const placeholders = {

@@ -1,12 +1,12 @@
 /** A text block as data for React. Every tag and every property comes from this file, never from the text. */
 import { visit } from "unist-util-visit";
-import { readElement } from "../text/elements.ts";
+import { isElement, readElement } from "../text/elements.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import { quotes } from "../text/quotes.ts";
 import type { TreeNode } from "../model/tree.ts";
 import { normalized } from "./fences.ts";
 import { limits } from "./limits.ts";
-import { isElement, parseText } from "./parse-text.ts";
+import { parseText } from "./parse-text.ts";
 import type { Read, TextNode } from "./types.ts";
 
 /** The tree of a text block, or its problems. The result of `repairText` has no problems. */

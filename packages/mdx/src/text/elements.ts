@@ -4,6 +4,9 @@ import type { TreeNode } from "../model/tree.ts";
 /** An element of MDX, such as `<Slider name="delta" />`, on lines of its own or inside a paragraph. */
 export type MdxElement = Extract<TreeNode, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;
 
+export const isElement = (node: TreeNode): node is MdxElement =>
+  node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement";
+
 /** The attributes of an element whose values are known at build time, and their positions. */
 export type Attributes = {
   readonly values: Readonly<Record<string, unknown>>;

@@ -1,6 +1,13 @@
 import { parseCell } from "@lightcone/cells";
 import { visit } from "unist-util-visit";
-import { inBraces, isComputed, readElement, type Attributes, type MdxElement } from "./elements.ts";
+import {
+  type Attributes,
+  inBraces,
+  isComputed,
+  isElement,
+  type MdxElement,
+  readElement,
+} from "./elements.ts";
 import { inputSchemas, isInputElement } from "./input-schemas.ts";
 import type { LessonCell, LessonInput, LessonProblem } from "../model/ir.ts";
 import { misspelled, nearest, suggest } from "../diagnostics/nearest.ts";
@@ -13,7 +20,7 @@ export function readInputs(tree: Tree, cells: readonly LessonCell[], file: strin
   const definedBy = definitions(cells);
 
   visit(tree, (node) => {
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    if (!isElement(node)) return;
     if (!isInputElement(node.name)) return;
     const { values, places, problems: inAttributes } = readElement(node, file);
     const { line, column } = node.position!.start;

@@ -2,7 +2,7 @@
 import { labelParts } from "@lightcone/base";
 import { visit } from "unist-util-visit";
 import { asWarning, inFileOrder, startOf } from "../diagnostics/problem.ts";
-import { type MdxElement, readElement } from "./elements.ts";
+import { isElement, type MdxElement, readElement } from "./elements.ts";
 import type { LessonInput, LessonIR, LessonProblem, Position } from "../model/ir.ts";
 import { type Label, readLabel } from "./labels.ts";
 import { optionsWith } from "./notation.ts";
@@ -88,7 +88,7 @@ export function withLabels(lesson: LessonIR): LessonIR {
 function attributesIn(tree: Tree) {
   const found: { element: string; attribute: Attribute; written: unknown }[] = [];
   visit(tree, (node) => {
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    if (!isElement(node)) return;
     if (!/^[A-Z]/.test(node.name ?? "") || node.position === undefined) return;
     const { values } = readElement(node, "");
     for (const attribute of node.attributes)

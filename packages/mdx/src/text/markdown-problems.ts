@@ -5,16 +5,17 @@ import { atStart, inText, openFormula, type Words } from "./markdown-marks.ts";
 import { theoremMarker } from "./theorems.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { barsHint, hasCutFormula } from "./table-bars.ts";
+import { locateOffset } from "../diagnostics/problem.ts";
 
 const boxMarker = new RegExp(`^\\[!(?:note|tip|important|warning|caution)\\]|${theoremMarker.source}`, "i");
 
 export function markdownProblems(tree: Tree, text: string, file: string): LessonProblem[] {
   const problems: LessonProblem[] = [];
   const report = (offset: number, { message, hint }: Words) => {
-    const before = text.slice(0, offset).split("\n");
+    const at = locateOffset(text, offset);
     // Two signs of the same kind on one line usually belong to one mistake.
-    if (problems.some((other) => other.line === before.length && other.message === message)) return;
-    problems.push({ file, line: before.length, column: before.at(-1)!.length + 1, message, hint });
+    if (problems.some((other) => other.line === at.line && other.message === message)) return;
+    problems.push({ file, ...at, message, hint });
   };
   const sourceOf = ({ position }: TreeNode) => text.slice(position!.start.offset, position!.end.offset);
   const openings = new Set<TreeNode | undefined>(); // the first texts of quotations

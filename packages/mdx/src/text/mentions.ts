@@ -3,6 +3,7 @@ import type { Element, LessonIR, LessonProblem, Mention } from "../model/ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import type { Tree } from "../model/tree.ts";
+import { isElement } from "./elements.ts";
 
 const elements: readonly Element[] = ["Cite", "Term", "Claim"];
 
@@ -14,7 +15,7 @@ export function readMentions(
   const mentions: Mention[] = [];
   const problems: LessonProblem[] = [];
   visit(tree, (node) => {
-    if (node.type !== "mdxJsxTextElement" && node.type !== "mdxJsxFlowElement") return;
+    if (!isElement(node)) return;
     const element = elements.find((name) => name === node.name);
     if (element === undefined) return;
     const position = startOf(node);

@@ -3,6 +3,7 @@ import { mapMarkdown } from "@lightcone/base";
 import { allElements, isHtmlElement, isVoid, selfClosing } from "./element-names.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { didYouMean, nearest } from "../diagnostics/nearest.ts";
+import { locateOffset } from "../diagnostics/problem.ts";
 
 /** An error of the MDX parser. For a tag that is never closed, only the message contains the position: `(8:1-8:7)`. */
 export type Failure = { readonly reason: string; readonly line?: number; readonly column?: number };
@@ -20,8 +21,7 @@ export function mdxProblem(
   file: string,
 ): { problem: LessonProblem; code: SyntaxCode | undefined } {
   const { offset, message, hint, code } = explainFailure(text, failure);
-  const before = text.slice(0, offset).split("\n");
-  return { problem: { file, line: before.length, column: before.at(-1)!.length + 1, message, hint }, code };
+  return { problem: { file, ...locateOffset(text, offset), message, hint }, code };
 }
 
 /** The same with an offset. */
