@@ -82,6 +82,16 @@ describe("an import", () => {
     expect(after(0).answers).toMatchObject([{ answer: "no" }]);
   });
 
+  test("compares the chosen options, and not their positions, after the author has moved them", () => {
+    const mine = { ...answer("q", ""), answer: [0], options: ["+left", "-down"] };
+    const countDisputes = (place: number) => {
+      const theirs = { ...mine, answer: [place], options: ["-down", "+left"] };
+      return plan({ answers: [mine] }, { answers: [theirs] }).disputes.length;
+    };
+    expect(countDisputes(0)).toBe(1);
+    expect(countDisputes(1)).toBe(0);
+  });
+
   test("after a reset shows the exported code again", () => {
     const { disputes, counts, after } = plan(
       { edits: [version("x", { isAside: true })] },

@@ -2,6 +2,7 @@
 import { practiceSlug } from "./attempts.ts";
 import { gameCellOf } from "./game-progress.ts";
 import { isHandInChoice } from "./hand-in-choice.ts";
+import { followOptions } from "./option-keys.ts";
 import { readingSlug } from "./reading.ts";
 import { isStudentName, studentNameIn } from "./student-name.ts";
 import { byAge, decide, isLive, put, remove, type NewVersion } from "./versions.ts";
@@ -137,6 +138,8 @@ function planAnswer(mine: Answer | undefined, theirs: Answer): Plan {
   // These rows are not worth a question: the later one wins.
   if (theirs.lesson === readingSlug || theirs.lesson === practiceSlug || isHandInChoice(theirs.id))
     return { additions: theirs.savedAt > mine.savedAt ? [take] : [], dispute: null };
-  if (JSON.stringify(mine.answer) === JSON.stringify(theirs.answer)) return { additions: [], dispute: null };
+  // The author may have moved the options between the two answers.
+  const followed = followOptions(theirs, mine.options);
+  if (JSON.stringify(mine.answer) === JSON.stringify(followed)) return { additions: [], dispute: null };
   return { additions: [], dispute: { kind: "answer", mine, theirs, keepMine: [], takeTheirs: [take] } };
 }
