@@ -1,8 +1,9 @@
 import { listed } from "@lightcone/base";
 import type { Execution, ExecutionTimer, Fate } from "@lightcone/simulation";
-import { linksOf, resumedAtIn, timerDeedOf, timerKindOf } from "@lightcone/simulation/parts";
+import { linksOf, timerDeedOf, timerKindOf } from "@lightcone/simulation/parts";
 import { duration } from "./duration.ts";
 import { messageAt, nodeName } from "./message.ts";
+import { isServiceState } from "./service-state.ts";
 import { brief } from "./visible.ts";
 
 /** Why a step happened, without its time and node: "received Ack from A (sent at 100 ms, 53 ms under way)". */
@@ -37,7 +38,7 @@ export function describeCause(execution: Execution, event: number): string {
 }
 
 const isOfService = ({ events, states }: Execution, event: number): boolean =>
-  resumedAtIn(states[events[event]!.after]) !== undefined;
+  isServiceState(states[events[event]?.after ?? -1]);
 
 /** The messages that a step sent, with equal ones combined: "sent RequestVote(term: 1) to B and C (lost)". */
 export function sends(execution: Execution, event: number): string[] {
@@ -78,9 +79,8 @@ export function broken(execution: Execution, event: number): string[] {
 }
 
 /** What a picture calls a timer: by its name, or in a service by its kind. */
-export function labelTimer({ events, states }: Execution, { name, setBy }: ExecutionTimer): string {
-  const isService = resumedAtIn(states[events[setBy]?.after ?? -1]) !== undefined;
-  return timerName(isService ? timerKindOf(name) : name);
+export function labelTimer(execution: Execution, { name, setBy }: ExecutionTimer): string {
+  return timerName(isOfService(execution, setBy) ? timerKindOf(name) : name);
 }
 
 export function timerName(name: string | undefined): string {

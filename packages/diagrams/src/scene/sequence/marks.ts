@@ -1,9 +1,10 @@
 /** The events that a sequence diagram names with a word on an actor's line. */
 import { once } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
-import { httpText, isIdleTimer, linksOf, resumedAtIn } from "@lightcone/simulation/parts";
+import { httpText, isIdleTimer, linksOf } from "@lightcone/simulation/parts";
 import { endOfPause } from "../../cluster/condition.ts";
 import { roughDuration } from "../../words/duration.ts";
+import { isServiceState } from "../../words/service-state.ts";
 import { timerName } from "../../words/step-words.ts";
 import { isOfClient, type Speech, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
@@ -44,7 +45,7 @@ function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | 
     return { kind: "no answer", words: () => t("noAnswer") };
   // The other timers of a workload's clients are machinery.
   if (node >= nodes.length - clients) return null;
-  const isService = resumedAtIn(states[after]) !== undefined;
+  const isService = isServiceState(states[after]);
   const setting = events[setBy ?? -1];
   if (
     isTimeout(timer) &&

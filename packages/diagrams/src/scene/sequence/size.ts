@@ -1,7 +1,7 @@
 /** Decides whether the runs of a scene are drawn as sequence diagrams, and how large. */
 import type { LogView } from "@lightcone/simulation";
-import { resumedAtIn } from "@lightcone/simulation/parts";
 import { partIn } from "../../state/rows.ts";
+import { isServiceState } from "../../words/service-state.ts";
 import type { Size } from "../floor/floor.ts";
 import { clamp } from "../floor/marks.ts";
 import { entryOf } from "../part-words.ts";
@@ -13,7 +13,7 @@ function wantsSequence(staging: Staging): boolean {
   const { execution, view, focus } = staging;
   if (execution.appearance?.as !== undefined) return execution.appearance.as === "sequence";
   if (view === "logs") return failsEarly(staging) && hasArrows(staging);
-  const isOfServices = execution.states.some((state) => resumedAtIn(state) !== undefined);
+  const isOfServices = execution.states.some(isServiceState);
   return view === "cards" && (focus !== null || isOfServices) && hasArrows(staging);
 }
 
