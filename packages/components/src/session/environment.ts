@@ -5,6 +5,7 @@ import { acceptedSource } from "./accepted.ts";
 import { inputsNow } from "./current-inputs.ts";
 import { gradedAnswers } from "./graded.ts";
 import type { LessonState } from "./lesson-state.ts";
+import { withoutTests } from "./lesson.ts";
 import { asSeenBy } from "./named-scene.ts";
 
 /** A cell as another cell sees it. `original` is the lesson's own code, if the reader may have changed the cell. */
@@ -84,5 +85,3 @@ function judgedSources(cells: readonly SeenSource[], state: LessonState, exercis
   });
   return insertTest(sources, exercise, test);
 }
-
-const withoutTests = (cells: readonly SeenSource[]) => cells.filter(({ id }) => parseTestId(id) === null);

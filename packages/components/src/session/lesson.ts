@@ -1,7 +1,7 @@
 /** A lesson as its page has it: cells, inputs, exercises and questions. */
 import type { Translation } from "@lightcone/base";
 import type { LessonCell, LessonExercise, LessonInput, LessonQuestion } from "@lightcone/mdx";
-import { toTestId } from "@lightcone/cells/exercises";
+import { parseTestId, toTestId } from "@lightcone/cells/exercises";
 import type { FormerLesson } from "./saved-work/former-work.ts";
 
 export type Lesson = {
@@ -120,10 +120,7 @@ export function withAnswers(
   cells: readonly LessonCell[],
   exercises: readonly ExerciseData[],
 ): readonly LessonCell[] {
-  const answers = exercises.map(({ id, title, start, seed, budget, position, scene }): LessonCell => {
-    const declared = { expectThrows: null, expectError: null };
-    return { id, title, source: start, seed, budget, position, ...declared, ...(scene && { scene }) };
-  });
+  const answers = exercises.map((exercise) => createAnswerCell(exercise, exercise.start));
   return [...cells, ...answers]
     .sort((a, b) => a.position.line - b.position.line)
     .flatMap((cell) => {
@@ -133,3 +130,17 @@ export function withAnswers(
       return [cell, { ...answer, id: toTestId(cell.id), source: exercise.test }];
     });
 }
+
+export type PlacedExercise = Pick<ExerciseData, "id" | "title" | "seed" | "budget" | "position"> & {
+  readonly scene?: string | undefined;
+};
+
+/** The cell that holds an answer to an exercise. */
+export function createAnswerCell(exercise: PlacedExercise, source: string): LessonCell {
+  const { id, title, seed, budget, position, scene } = exercise;
+  const cell = { id, title, source, seed, budget, position, expectThrows: null, expectError: null };
+  return scene ? { ...cell, scene } : cell;
+}
+
+export const withoutTests = <Cell extends { readonly id: string }>(cells: readonly Cell[]): Cell[] =>
+  cells.filter(({ id }) => parseTestId(id) === null);

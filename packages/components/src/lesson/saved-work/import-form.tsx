@@ -197,28 +197,8 @@ export function DisputeChoice({ dispute, titles, place }: DisputeProps) {
     <fieldset className="lc-conflict">
       <legend>{title}</legend>
       <p className="lc-choices">
-        <label>
-          <input type="radio" name={String(place)} value="mine" defaultChecked />
-          <span>
-            {t.node("keepHere")}
-            {mine !== null && (
-              <>
-                : <b>{mine}</b>
-              </>
-            )}
-          </span>
-        </label>
-        <label>
-          <input type="radio" name={String(place)} value="theirs" />
-          <span>
-            {t.node("takeFile")}
-            {theirs !== null && (
-              <>
-                : <b>{theirs}</b>
-              </>
-            )}
-          </span>
-        </label>
+        <Side place={place} side="mine" answer={mine} />
+        <Side place={place} side="theirs" answer={theirs} />
       </p>
       {(mine === null || theirs === null) && (
         <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
@@ -229,5 +209,24 @@ export function DisputeChoice({ dispute, titles, place }: DisputeProps) {
         </details>
       )}
     </fieldset>
+  );
+}
+
+type SideProps = { readonly place: number; readonly side: "mine" | "theirs"; readonly answer: string | null };
+
+function Side({ place, side, answer }: SideProps) {
+  const t = useMessages(restoreMessages);
+  return (
+    <label>
+      <input type="radio" name={String(place)} value={side} defaultChecked={side === "mine"} />
+      <span>
+        {t.node(side === "mine" ? "keepHere" : "takeFile")}
+        {answer !== null && (
+          <>
+            : <b>{answer}</b>
+          </>
+        )}
+      </span>
+    </label>
   );
 }

@@ -1,8 +1,8 @@
 import { editingMessages } from "@lightcone/base";
-import { parseTestId } from "@lightcone/cells/exercises";
 import { useDeferredValue, useMemo, type ReactNode } from "react";
 import { outlineSource } from "@lightcone/cells/patterns";
 import { EditorSlot } from "../cell/editor-slot.tsx";
+import { withoutTests } from "../../session/lesson.ts";
 import { showLine } from "../../ui/page/show-line.ts";
 import type { WantedPlace } from "../../ui/editor.ts";
 import { Menu } from "../../ui/menu.tsx";
@@ -56,9 +56,7 @@ type CellChoiceProps = Pick<CodePaneProps, "cell" | "onCell"> & { readonly label
 
 /** Chooses one of the page's cells, if it has several. */
 export function CellChoice({ label, cell, onCell }: CellChoiceProps) {
-  const cells = useNotebook(null)
-    .session.cells()
-    .filter(({ id }) => parseTestId(id) === null);
+  const cells = withoutTests(useNotebook(null).session.cells());
   const titleOf = useCellTitles();
   if (cells.length < 2) return null;
   return (

@@ -1,15 +1,15 @@
 /** The part of a lesson that one embed needs. All functions are pure. */
 import type { LessonCell, LessonInput } from "@lightcone/mdx";
 import { createInputCell, toInputId, createNotebook } from "@lightcone/cells";
-import type { ExerciseData, Lesson } from "../../session/lesson.ts";
+import {
+  createAnswerCell,
+  type ExerciseData,
+  type Lesson,
+  type PlacedExercise,
+} from "../../session/lesson.ts";
 
 /** An exercise with the solution that its lesson's page has. */
-export type Solved = Pick<
-  ExerciseData,
-  "id" | "title" | "start" | "solution" | "seed" | "budget" | "position"
-> & {
-  readonly scene?: string | undefined;
-};
+export type Solved = PlacedExercise & Pick<ExerciseData, "start" | "solution">;
 
 export type WholeLesson = {
   readonly cells: readonly LessonCell[];
@@ -31,12 +31,8 @@ export type EmbeddedLesson = Required<Pick<Lesson, "cells" | "inputs">> & {
 export function embedsOf({ cells, inputs, exercises }: WholeLesson): (id: string) => EmbeddedLesson {
   /** All code, as a cell sees it: a scene has the starter of the exercise that names it. */
   function seenBy(cell: string | null) {
-    const answers = exercises.map(
-      ({ id, title, start, solution, scene, seed, budget, position }): LessonCell => {
-        const source = scene === cell ? start : solution;
-        const declared = { expectThrows: null, expectError: null };
-        return { id, title, source, seed, budget, position, ...declared, ...(scene && { scene }) };
-      },
+    const answers = exercises.map((each) =>
+      createAnswerCell(each, each.scene === cell ? each.start : each.solution),
     );
     const all = [...cells, ...answers].sort((one, other) => one.position.line - other.position.line);
     return { all, related: createNotebook([...inputs.map((input) => createInputCell(input)), ...all]) };

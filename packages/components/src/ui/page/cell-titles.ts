@@ -1,5 +1,5 @@
 import { cellMessages } from "@lightcone/base";
-import { parseTestId } from "@lightcone/cells/exercises";
+import { withoutTests } from "../../session/lesson.ts";
 import { isLesson } from "../../session/session.ts";
 import { useNotebook } from "./context.ts";
 import { useMessages } from "./language.tsx";
@@ -9,7 +9,7 @@ export function useCellTitles(here: string | null = null): (cell: string) => str
   const t = useMessages(cellMessages);
   const { session } = useNotebook(here);
   return (cell) => {
-    const cells = session.cells().filter(({ id }) => parseTestId(id) === null);
+    const cells = withoutTests(session.cells());
     const place = cells.findIndex(({ id }) => id === cell);
     const isNumbered = isLesson(session) && place >= 0;
     return cells[place]?.title ?? (isNumbered ? t("numbered", { number: place + 1 }) : cell);
