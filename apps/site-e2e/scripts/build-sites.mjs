@@ -8,8 +8,8 @@ const lightcone = join(project, "../cli/bin/lightcone.mjs");
 
 /** A site has only the pages of `/docs/` that its tests open. */
 const sites = [
-  { folder: "root", base: "", docs: "write-a-protocol,debugging,scenes,simulation,protocols/hash-ring" },
-  { folder: "course", base: "/course", docs: "debugging,scenes,gallery" },
+  { folder: "root", base: "", docs: "testing-services,debugging,scenes,simulation,protocols/hash-ring" },
+  { folder: "course", base: "/course", docs: "debugging,scenes,lesson-syntax" },
 ];
 
 for (const { folder, base, docs } of sites) {

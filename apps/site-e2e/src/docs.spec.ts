@@ -15,10 +15,9 @@ test("the docs begin with the tour, and its contents lead to a guide whose examp
 
   await page.setViewportSize({ width: 360, height: 700 });
   await page.getByRole("button", { name: "Contents" }).press("Enter");
-  await page
-    .getByRole("navigation", { name: "Contents" })
-    .getByRole("link", { name: "Write a protocol" })
-    .press("Enter");
+  const contents = page.getByRole("navigation", { name: "Contents" });
+  await contents.getByText("Test", { exact: true }).press("Enter");
+  await contents.getByRole("link", { name: "Test in the simulator" }).press("Enter");
   const cell = course.cell("handlers");
   await expect(cell.value).toContainText("lock");
   await cell.run();
@@ -30,7 +29,7 @@ test("the previews of the gallery work in another course, under a base path", as
   basePathSite,
 }) => {
   const course = new Course(page, basePathSite.url);
-  await course.open("docs/gallery/");
+  await course.open("docs/lesson-syntax/");
   await page.locator(".mermaid-diagram").scrollIntoViewIfNeeded();
   await expect(page.locator(".mermaid-diagram svg")).toContainText("Candidate");
   await expect(page.getByText("63% are slow.")).toBeHidden();

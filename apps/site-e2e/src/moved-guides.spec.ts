@@ -1,4 +1,4 @@
-/** The guide "diagrams" was split, mainly between "reading-diagrams" and "scenes", and "views" became a part of "scenes". */
+/** The guide "diagrams" was split, mainly between "debugging" and "scenes", and "views" became a part of "scenes". */
 import { expect, test } from "./course.ts";
 import { saveEdit } from "./saved-work.ts";
 
@@ -8,7 +8,8 @@ test("the address of a removed guide leads to the page that has its heading, als
   basePathSite,
 }) => {
   const moves = {
-    "diagrams/": "reading-diagrams/",
+    "diagrams/": "debugging/",
+    "labs/": "tour/#labs",
     "diagrams/#draw-from-code": "scenes/#draw-from-code",
     "scenes/#watch-and-touch-a-scene": "tour/#watch-and-touch-a-scene",
   };
@@ -50,13 +51,13 @@ test("a guide takes the edits of its cells from a guide that was split, and leav
   course,
   page,
 }) => {
-  await course.open("docs/reading-diagrams/");
+  await course.open("docs/debugging/");
   const id = "read-a-scene";
   const cell = course.cell(id);
   await cell.button("Code").click();
   await cell.run();
-  await saveEdit(page, { lesson: "docs-debugging", cell: id, source: '"moved";' });
-  await saveEdit(page, { lesson: "docs-debugging", cell: "other", source: '"stays";' });
+  await saveEdit(page, { lesson: "docs-scenes", cell: id, source: '"moved";' });
+  await saveEdit(page, { lesson: "docs-scenes", cell: "other", source: '"stays";' });
   await saveEdit(page, { lesson: "docs-diagrams", cell: "gone", source: '"removed";' });
   await page.reload();
   await expect(cell.locator.locator(".lc-listing")).toHaveText('"moved";');

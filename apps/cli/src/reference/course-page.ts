@@ -27,7 +27,7 @@ const guides: Readonly<Record<string, string>> = {
   labs: "[Labs](writing-labs.md)",
   assignments: "[Grade](grading.md)",
   syllabus: "[A syllabus](managing-a-course.md#a-syllabus)",
-  defaultPlan: "[how readers follow it](practice.md#follow-a-plan)",
+  defaultPlan: "[how readers follow it](tour.md#follow-a-plan)",
   language: "[Languages](languages.md)",
   shuffleOptions: "[Options that cannot be guessed](exercises.md#options-that-cannot-be-guessed)",
   rules: "[Editorial rules](writing-lessons.md#editorial-rules)",

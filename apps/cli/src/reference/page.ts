@@ -10,7 +10,7 @@ const introduction = [
   "<!-- From `npm run generate`. -->",
   "# Commands",
   "Look up every command of Lightcone, with its options and its exit status.",
-  "[Install the package](installation.md) first, and replace the words in capitals with your own values. `lightcone help` also lists these commands, and `npx --no -- lightcone --version` prints the version. `--course NAME` chooses among several courses.",
+  "[Install the package](overview.md#installation) first, and replace the words in capitals with your own values. `lightcone help` also lists these commands, and `npx --no -- lightcone --version` prints the version. `--course NAME` chooses among several courses.",
   `${usualStatuses} If a command differs, its section says so.`,
 ];
 

@@ -56,8 +56,11 @@ export default async function Docs() {
           operations.
         </p>
         <div id="guides">
-          {inGroups(guides).map(({ id, formerId, title, guides: own }) => (
-            <section key={id} id={formerId}>
+          {inGroups(guides).map(({ id, formerIds, title, guides: own }) => (
+            <section key={id}>
+              {formerIds?.map((former) => (
+                <span key={former} id={former} />
+              ))}
               <h2 id={id}>{title}</h2>
               <Pages
                 rows={own.map(({ slug, lesson }) => ({ slug, title: lesson.title, summary: lesson.summary }))}

@@ -13,12 +13,20 @@ test("every guide is in exactly one group", () => {
 });
 
 test("the overview lists every guide, in the same order", () => {
-  const list = readFileSync(join(compiled.guides, "overview.md"), "utf8").split("## All guides")[1]!;
+  const list = readFileSync(join(compiled.guides, "overview.md"), "utf8").split("## All pages")[1]!;
   expect(list.toLowerCase().match(/[\w-]+(?=\.md\))/g)).toEqual(guideGroups.flatMap(({ slugs }) => slugs));
 });
 
 test("the released anchors of the groups still exist", () => {
-  expect(guideGroups.flatMap(({ id, formerId }) => [id, formerId])).toEqual(
-    expect.arrayContaining(["learn", "teach", "test-your-system", "contribute"]),
+  expect(guideGroups.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(
+    expect.arrayContaining([
+      "learn",
+      "teach",
+      "write",
+      "test-your-system",
+      "test-a-protocol",
+      "test-a-real-system",
+      "contribute",
+    ]),
   );
 });

@@ -3,98 +3,57 @@ import type { Guide } from "@lightcone/mdx/manual";
 type GuideGroup = {
   /** Its anchor in `/docs/`. */
   readonly id: string;
-  /** A released anchor that leads to the same place. */
-  readonly formerId?: string;
+  /** Released anchors that lead to the same place. */
+  readonly formerIds?: readonly string[];
   readonly title: string;
   readonly slugs: readonly string[];
 };
 
-/** The sections of the manual, in reading order. A test compares them with the folder `docs` and with the README. */
+/** The sections of the manual, in reading order. A test compares them with the folder `docs` and with its overview. */
 export const guideGroups: readonly GuideGroup[] = [
-  { id: "start", title: "Start", slugs: ["overview", "installation", "concepts"] },
-  {
-    id: "learn",
-    title: "Learn",
-    slugs: [
-      "tour",
-      "practice",
-      "reading-diagrams",
-      "typescript",
-      "write-a-protocol",
-      "notebook",
-      "debugging",
-      "labs",
-      "saved-work",
-      "accessibility",
-    ],
-  },
+  { id: "start", title: "Start", slugs: ["overview"] },
+  { id: "learn", title: "Learn", slugs: ["tour", "typescript", "debugging"] },
   {
     id: "teach",
+    formerIds: ["write"],
     title: "Teach",
-    slugs: [
-      "your-own-course",
-      "managing-a-course",
-      "importing-notes",
-      "presenting",
-      "grading",
-      "exams",
-      "publishing",
-      "upgrading",
-      "changelog",
-    ],
+    slugs: ["your-own-course", "writing-lessons", "exercises", "managing-a-course", "grading"],
   },
   {
-    id: "write",
-    title: "Write",
-    slugs: [
-      "writing-lessons",
-      "gallery",
-      "scenes",
-      "games",
-      "async-code",
-      "exercises",
-      "drills",
-      "writing-labs",
-      "themes-and-components",
-      "languages",
-    ],
-  },
-  {
-    id: "test-a-protocol",
-    formerId: "test-your-system",
-    title: "Test a protocol",
-    slugs: ["testing-services", "testing-async-code", "exploration", "large-runs"],
-  },
-  {
-    id: "test-a-real-system",
-    title: "Test a real system",
-    slugs: ["check-history", "transactions", "real-processes"],
+    id: "test-your-system",
+    formerIds: ["test-a-protocol", "test-a-real-system"],
+    title: "Test",
+    slugs: ["testing-services", "check-history"],
   },
   {
     id: "reference",
     title: "Reference",
     slugs: [
+      "lesson-syntax",
+      "scenes",
+      "drills",
+      "writing-labs",
+      "importing-notes",
+      "themes-and-components",
+      "languages",
+      "simulation-model",
+      "exploration",
       "commands",
       "course-json",
-      "lesson-syntax",
-      "game-reference",
-      "simulation-model",
-      "protocols",
       "file-formats",
-      "package",
-      "performance",
       "security",
       "troubleshooting",
+      "changelog",
     ],
   },
-  { id: "contribute", title: "Contribute", slugs: ["architecture", "code-style"] },
+  { id: "contribute", title: "Contribute", slugs: ["architecture", "code-style", "performance"] },
 ];
 
 /** The first guide for each kind of reader. */
 export const waysIn = [
   { reader: "For students", slug: "tour" },
   { reader: "For instructors", slug: "your-own-course" },
-  { reader: "For contributors", slug: "architecture" },
+  { reader: "For engineers", slug: "testing-services" },
 ] as const;
 
 /** The groups that have any of these guides. */

@@ -24,24 +24,44 @@ const opened = (slug, anchor) =>
   docsPath(slug);
 
 test.each([
-  ["diagrams", "read-a-space-time-diagram", "reading-diagrams"],
+  ["diagrams", "read-a-space-time-diagram", "debugging"],
   ["diagrams", "draw-from-code", "scenes"],
   ["diagrams", "check-a-file-on-the-page", "check-history"],
-  ["diagrams", "no-such-heading", "reading-diagrams"],
+  ["diagrams", "no-such-heading", "debugging"],
   ["scenes", "watch-and-touch-a-scene", "tour"],
   ["scenes", "write-a-scene", "scenes"],
   ["writing-lessons", "exercises", "exercises"],
-  ["writing-lessons", "upgrading-lightcone", "upgrading"],
+  ["upgrading", "what-keeps-working", "managing-a-course"],
   ["writing-lessons", "cells", "writing-lessons"],
-  ["your-own-course", "github-pages", "publishing"],
-  ["package", "install", "installation"],
+  ["your-own-course", "github-pages", "managing-a-course"],
+  ["package", "run-a-program", "overview"],
 ])("/docs/%s/#%s leads to %s", (slug, anchor, successor) => {
   expect(opened(slug, anchor)).toBe(docsPath(successor));
 });
 
+test("the address of a guide that has become a section leads to that section", () => {
+  expect(movedGuide(guides, "exams").targets).toEqual([["/docs/grading/#exams", [""]]]);
+  expect(movedGuide(guides, "views").targets).toEqual([]);
+});
+
+const releasedGuides =
+  `accessibility architecture async-code check-history code-style commands concepts course-json
+  debugging drills exams exercises exploration file-formats gallery game-reference games grading
+  importing-notes installation labs languages large-runs lesson-syntax managing-a-course notebook
+  overview package performance practice presenting protocols publishing reading-diagrams
+  real-processes saved-work scenes security simulation-model testing-async-code testing-services
+  themes-and-components tour transactions troubleshooting typescript upgrading write-a-protocol
+  writing-labs writing-lessons your-own-course`.split(/\s+/);
+
+test("every guide of 1.5.0 still has its address", () => {
+  expect(addressesOf(guides)).toEqual(expect.arrayContaining(releasedGuides.map(docsPath)));
+});
+
 test("a guide looks for saved edits under the names of the guides that it has absorbed", () => {
-  expect(formerGuides(guides, "large-runs")).toMatchObject([
+  expect(formerGuides(guides, "exploration")).toMatchObject([
+    { slug: "docs-impossibility" },
     { slug: "docs-large-explorations", unrelated: expect.arrayContaining(["start"]) },
+    { slug: "docs-large-runs" },
     { slug: "docs-large-sweeps" },
   ]);
   expect(formerGuides(guides, "typescript")).toEqual([]);

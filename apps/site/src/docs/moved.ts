@@ -12,7 +12,10 @@ export function movedGuide(guides: Guides, slug: string): Move | null {
   const [first] = successorsOfGuide(slug);
   const guide = guides.find((each) => each.slug === first);
   if (guide === undefined || first === slug) return null;
-  return { path: docsPath(first), title: guide.lesson.title, targets: guideTargets(guides, slug) };
+  const path = docsPath(first);
+  // A whole page may have become a section, which the address without an anchor then opens.
+  const section: Target[] = anchorsOf(guide).includes(slug) ? [[`${address(path)}#${slug}`, [""]]] : [];
+  return { path, title: guide.lesson.title, targets: [...section, ...guideTargets(guides, slug)] };
 }
 
 export const movedGuidePages = (shown: readonly string[]) =>

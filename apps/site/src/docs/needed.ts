@@ -5,7 +5,7 @@ import { guideGroups } from "./groups.ts";
 /** Readers can write protocols in the notebook of every course. */
 const forAllReaders = [
   ...guideGroups.filter(({ id }) => id === "start" || id === "learn").flatMap(({ slugs }) => slugs),
-  ...["simulation-model", "protocols", "scenes", "games", "game-reference", "package", "file-formats"],
+  ...["testing-services", "simulation-model", "scenes", "file-formats"],
   ...["exploration", "globals", "simulation", "simulation/draft", "checkers"],
 ];
 

@@ -25,7 +25,7 @@ test("the addresses of the manual are known without parsing its guides", async (
   write("scenes.md", "![A scene](shown.gif)");
   await expect(docs()).rejects.toThrow("no title");
   const { pages, moved, files, sourceHashes } = await docsAddresses();
-  expect([...pages, ...moved]).toEqual(["/docs/", "/docs/scenes/", "/docs/views/"]);
+  expect([...pages, ...moved]).toEqual(["/docs/", "/docs/scenes/", "/docs/game-reference/", "/docs/views/"]);
 
   write("scenes.md", "# Scenes\n\n![A scene](shown.gif)");
   const [picture] = Object.values((await docs()).guides[0].lesson.targets);
