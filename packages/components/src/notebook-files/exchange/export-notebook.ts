@@ -9,7 +9,8 @@ import type { CellResult } from "@lightcone/cells/runtime";
 import { load } from "../../session/loading/loader.ts";
 import { applyScenes, type ChangedScene } from "./changed-scenes.ts";
 import { fileName } from "./file-name.ts";
-import { addToFrontMatter, recordOriginals } from "./originals.ts";
+import { addToFrontMatter } from "./front-matter.ts";
+import { recordOriginals } from "./originals.ts";
 
 export type { ChangedScene };
 

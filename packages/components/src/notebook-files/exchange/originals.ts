@@ -43,36 +43,10 @@ export function restoreOriginals(
   const restored = blocks.map((block) => {
     if (block.kind === "input") return block;
     const hash = hashOfText(block.source);
-    const source = originals.find((each) => each["id"] === findId(block) && each["hash"] === hash)?.[
-      "source"
-    ];
+    const original = originals.find((each) => each["id"] === findId(block) && each["hash"] === hash);
+    const source = original?.["source"];
     return typeof source === "string" ? { ...block, source } : block;
   });
   const ids = restored.map(findId);
   return { blocks: restored, faults: faults.filter(({ cell }) => ids.includes(cell)) };
-}
-
-const mark = "# lightcone ";
-
-/** In the file of a notebook, they are a comment in the front matter, which a lesson ignores. YAML forbids some characters even there. */
-export function addToFrontMatter(text: string, originals: Originals | undefined): string {
-  if (originals === undefined) return text;
-  const escape = (sign: string) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  return text.replace(
-    "\n---\n",
-    () => `\n${mark}${JSON.stringify(originals).replace(/[^ -~]/g, escape)}\n---\n`,
-  );
-}
-
-export function takeFromFrontMatter(text: string): { readonly rest: string; readonly originals: unknown } {
-  const start = text.indexOf(`\n${mark}{`);
-  if (!text.startsWith("---") || start === -1 || start > text.indexOf("\n---"))
-    return { rest: text, originals: undefined };
-  const end = text.indexOf("\n", start + 1);
-  const rest = text.slice(0, start) + text.slice(end);
-  try {
-    return { rest, originals: JSON.parse(text.slice(start + 1 + mark.length, end)) };
-  } catch {
-    return { rest, originals: null };
-  }
 }

@@ -1,7 +1,7 @@
 import { limits, looseBlocks, readNotebook, type Block } from "@lightcone/mdx/notebook";
 import type { Head, Report } from "./draft.ts";
 import { withoutPictureData } from "./drafts-of.ts";
-import { takeFromFrontMatter } from "./originals.ts";
+import { takeFromFrontMatter } from "./front-matter.ts";
 import { tooLong } from "./refusal.ts";
 
 export type Reading = {
