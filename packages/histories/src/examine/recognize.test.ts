@@ -125,8 +125,18 @@ describe("EXAMINE-2: a history that no system could fail", () => {
       outcome: "unknown",
       why: expect.stringContaining("too coarse"),
     });
+    expect(checked(table([1, 2, 2, 2])).outcome).toBe("unknown");
     expect(checked(table([1, 2, 3, 4])).outcome).toBe("invalid");
     expect(checked(table([3, 4, 1, 2])).outcome).toBe("valid");
+  });
+
+  test("rounded times do not hide a stale read in JSON on a single line", () => {
+    const times = { start: "2024-05-06 07:01", end: "2024-05-06 07:01" };
+    const operations = [
+      { client: "Ann", f: "write", value: 1, ...times },
+      { client: "Bob", f: "read", value: null, ...times },
+    ];
+    expect(checked(JSON.stringify(operations)).why).toContain("too coarse");
   });
 
   test("the order of the lines does not hide a stale read that the times show", () => {

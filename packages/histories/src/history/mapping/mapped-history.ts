@@ -43,7 +43,7 @@ export function readMappedHistory(
       rows[0]!.line,
       "no row is an invocation: name start and end in the mapping, or the word for invoke",
     );
-  if (areRounded(timed))
+  if (areRounded(read))
     listener.note({
       text: "The times have no seconds, so all events of a minute are concurrent.",
       code: "rounded-times",
@@ -59,14 +59,17 @@ export function readMappedHistory(
 }
 
 /** Whether the times are whole minutes, and operations begin in the minute in which another one ends. */
-function areRounded(timed: readonly Timed[]): boolean {
-  if (!timed.every(({ time }) => time?.isDate && time.billionths % 60_000_000_000n === 0n)) return false;
-  const ends = timed.filter(({ record }) => record.type === "ok");
-  const endingLines = new Map(ends.map(({ time, record }) => [time!.billionths, record.line]));
-  return timed.some(({ time, record }) => {
-    const line = endingLines.get(time!.billionths);
-    return record.type === "invoke" && line !== undefined && line !== record.line;
-  });
+function areRounded(rows: readonly (readonly Timed[])[]): boolean {
+  const isWholeMinute = ({ time }: Timed) => time?.isDate && time.billionths % 60_000_000_000n === 0n;
+  if (!rows.every((events) => events.every(isWholeMinute))) return false;
+  const moments = rows.flatMap((events, row) =>
+    events.map(({ time, record }) => ({ row, at: time!.billionths, type: record.type })),
+  );
+  const ends = moments.filter(({ type }) => type === "ok");
+  const endsByTime = Map.groupBy(ends, ({ at }) => at);
+  return moments.some(
+    ({ row, at, type }) => type === "invoke" && endsByTime.get(at)?.some((end) => end.row !== row),
+  );
 }
 
 function inTime(timed: readonly Timed[], mapping: Resolved): readonly Recorded[] {
