@@ -39,7 +39,6 @@ export type Link = {
   readonly a: number;
   readonly b: number;
   readonly isCut: boolean;
-  readonly isOneWay: boolean;
 };
 
 export type Scene = {
@@ -141,7 +140,7 @@ function linksAt(execution: Execution, { micros }: Instant): Link[] {
     const b = Math.max(...ends);
     const there = blocked.has(a * count + b);
     const back = blocked.has(b * count + a);
-    if (a !== b) links.set(a * count + b, { a, b, isCut: there || back, isOneWay: there !== back });
+    if (a !== b) links.set(a * count + b, { a, b, isCut: there || back });
   }
   return [...links.values()];
 }
