@@ -1,6 +1,6 @@
 /** Checks and records single lessons, and the modules of a course. */
 export { cellRequests } from "../cells/cell-requests.ts";
-export { asidesOf } from "../exercises/judge-exercises.ts";
+export { asidesOf } from "../exercises/code-problems.ts";
 export { piecesOf } from "../exercises/judge-request.ts";
 export { solvesTask, type StarterTask } from "./solves-task.ts";
 export { checkModules, modulesForSite } from "../modules/check-modules.ts";

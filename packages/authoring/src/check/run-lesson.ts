@@ -5,13 +5,8 @@ import type { CellResult } from "@lightcone/cells/runtime";
 import { libraryFile } from "../course/course-files.ts";
 import { drillTypeProblems, firstVariants, surveyProblems } from "../drills/check-drills.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
-import {
-  asidesOf,
-  judgeExercises,
-  exerciseSyntaxProblems,
-  exerciseTypeProblems,
-  type JudgedExercise,
-} from "../exercises/judge-exercises.ts";
+import { asidesOf, exerciseSyntaxProblems, exerciseTypeProblems } from "../exercises/code-problems.ts";
+import { judgeExercises, type JudgedExercise } from "../exercises/judge-exercises.ts";
 import { piecesOf } from "../exercises/judge-request.ts";
 import { judgeMutants, type MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";

@@ -1,22 +1,19 @@
 import type { LessonExercise, LessonIR } from "@lightcone/mdx";
-import { rankReasons, toTestId } from "@lightcone/cells/exercises";
+import { rankReasons } from "@lightcone/cells/exercises";
 import type { CellResult } from "@lightcone/cells/runtime";
 import type { Baseline, OpponentSettings, TaskRules } from "@lightcone/base";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
 import { type Problem, type Stage } from "../course/problem.ts";
-import type { Aside, TypeProblem } from "../types/type-check.ts";
 import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
 import { withFinalTest } from "./final-test.ts";
-import { answerId } from "../cells/answer-id.ts";
-import { judgeRequest, judgingNotebook } from "./judge-request.ts";
+import { judgeRequest } from "./judge-request.ts";
 import { isOnlyUntested, judgmentIn } from "./judgment.ts";
 import { findMissingNames } from "./missing-names.ts";
 import { findLeakedAnswers } from "./published-answers.ts";
 import { isJudgedByScene } from "./test-place.ts";
 import { untestedProblem } from "./untested-problem.ts";
 import { errorOrigin, failureAtOrigin } from "../cells/cell-problems.ts";
-import { unknownName } from "../types/type-advice.ts";
 
 /** The verdicts on the author's answers to an exercise. */
 export type JudgedExercise = {
@@ -31,64 +28,6 @@ export type JudgedExercise = {
   /** The sentences of the checks that each wrong answer fails. Only for an exercise that is recorded in the first format. */
   readonly failing?: Readonly<Record<string, readonly string[]>>;
 };
-
-const variantId = (exercise: LessonExercise, { role, name }: Variant): string =>
-  role === "solution" ? exercise.id : answerId(exercise.id, role, name);
-
-const finalTestId = ({ id }: LessonExercise): string => `${id}/final-test`;
-
-/** The code to type-check in addition to the cells: tests, and all answers except the solutions, which are cells already. */
-export const asidesOf = ({ exercises }: LessonIR): readonly Aside[] =>
-  exercises.flatMap((exercise) => [
-    // The test of a scene is a copy of its cell.
-    ...(exercise.scene ? [] : [{ id: toTestId(exercise.id), source: exercise.test.text }]),
-    ...(exercise.finalTest
-      ? [{ id: finalTestId(exercise), source: exercise.finalTest.text, seesAs: toTestId(exercise.id) }]
-      : []),
-    ...variantsOf(exercise)
-      .filter(({ role }) => role !== "solution")
-      .map((variant) => ({ id: variantId(exercise, variant), source: variant.text, seesAs: exercise.id })),
-  ]);
-
-/** Finds syntax errors in answers and tests, and names in them that are ambiguous or belong to inputs. */
-export function exerciseSyntaxProblems(lesson: LessonIR): Problem[] {
-  return lesson.exercises.flatMap((exercise) =>
-    variantsOf(exercise).flatMap((variant) => {
-      const test = variant.role === "solution" && !exercise.scene ? exercise.test.file : null;
-      return judgingNotebook(lesson, exercise, variant.text).problems.flatMap((problem) => {
-        const { kind, cell, line, column, message, hint } = problem;
-        const file = cell === exercise.id ? variant.file : cell === toTestId(exercise.id) ? test : null;
-        const cause = kind === "syntax" ? undefined : message;
-        return file === null
-          ? []
-          : [{ file, line, column, message, hint: hint ?? "Correct the code.", cause }];
-      });
-    }),
-  );
-}
-
-/** Finds type errors in answers and tests. */
-export function exerciseTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]): Problem[] {
-  const typed = (file: string, id: string): Problem[] =>
-    found
-      .filter(({ cell }) => cell === id)
-      .map(({ line, column, code, message, details, hint }) => {
-        return {
-          file,
-          line,
-          column,
-          message: `${code}: ${message}`,
-          hint: hint ?? "Correct the code.",
-          details,
-          cause: unknownName(message),
-        };
-      });
-  return lesson.exercises.flatMap((exercise) => [
-    ...variantsOf(exercise).flatMap((variant) => typed(variant.file, variantId(exercise, variant))),
-    ...typed(exercise.test.file, toTestId(exercise.id)),
-    ...(exercise.finalTest ? typed(exercise.finalTest.file, finalTestId(exercise)) : []),
-  ]);
-}
 
 type Scope = {
   /** The exercises to judge; by default, all. */
@@ -122,27 +61,8 @@ export async function judgeExercises(
       variant,
     })),
   );
-  // A scene's search can be long, and its other verdicts mean nothing while it refutes the solution.
-  const waits = ({ exercise, variant }: Trial) => exercise.scene !== undefined && variant.role !== "solution";
-  const findShortcut = (exercise: LessonExercise) =>
-    quick ? recorded.find(({ id }) => id === exercise.id)?.baseline : undefined;
-  const first = await run(
-    tried.filter((trial) => !waits(trial)),
-    (exercise) => ({ isSolution: true, ...(findShortcut(exercise) && { effort: EFFORT.quick }) }),
-  );
-  const judgeFirst = (exercise: LessonExercise) =>
-    judgmentIn(solutionIn(first.filter((one) => one.exercise === exercise))!.result);
-  const findBaseline = (exercise: LessonExercise) => findShortcut(exercise) ?? judgeFirst(exercise)?.baseline;
-  const isSolved = ({ exercise }: Trial) => judgeFirst(exercise)?.passes;
-  const longer = await run(
-    first.filter((trial) => isThorough && trial.exercise.scene !== undefined && isSolved(trial)),
-    () => ({ isSolution: true, effort: EFFORT.thorough }),
-  );
-  const early = first.map((one) => longer.find(({ variant }) => variant === one.variant) ?? one);
-  const late = await run(tried.filter(waits).filter(isSolved), (exercise) => ({
-    baseline: findBaseline(exercise),
-  }));
-  const results = [...early, ...late];
+  const baselines = new Map(quick ? recorded.map(({ id, baseline }) => [id, baseline]) : []);
+  const { results, findBaseline } = await runTrials(lesson, tried, options, { baselines, isThorough });
   const judged: JudgedExercise[] = [];
   const problems: Problem[] = [];
   for (const { exercise, before } of exercises) {
@@ -169,14 +89,48 @@ export async function judgeExercises(
     });
   }
   return { judged, problems };
+}
 
-  async function run(trials: readonly Trial[], instruct: (exercise: LessonExercise) => OpponentSettings) {
-    const requests = trials.map(({ exercise, variant }) => ({
+type Search = {
+  /** The recorded baselines that stay in force, by the id of the exercise. Their solutions get only a short attack. */
+  readonly baselines: ReadonlyMap<string, Baseline | undefined>;
+  readonly isThorough: boolean;
+};
+
+/** Runs the page's test on each answer. A scene's search can be long, so its other answers run only if the solution has passed. */
+async function runTrials(
+  lesson: LessonIR,
+  trials: readonly Trial[],
+  options: ExecuteOptions,
+  { baselines, isThorough }: Search,
+) {
+  const waits = ({ exercise, variant }: Trial) => exercise.scene !== undefined && variant.role !== "solution";
+  const first = await run(
+    trials.filter((trial) => !waits(trial)),
+    ({ id }) => ({ isSolution: true, ...(baselines.get(id) && { effort: EFFORT.quick }) }),
+  );
+  const judgeFirst = (exercise: LessonExercise) =>
+    judgmentIn(solutionIn(first.filter((one) => one.exercise === exercise))!.result);
+  const findBaseline = (exercise: LessonExercise) =>
+    baselines.get(exercise.id) ?? judgeFirst(exercise)?.baseline;
+  const isSolved = ({ exercise }: Trial) => judgeFirst(exercise)?.passes;
+  const longer = await run(
+    first.filter((trial) => isThorough && trial.exercise.scene !== undefined && isSolved(trial)),
+    () => ({ isSolution: true, effort: EFFORT.thorough }),
+  );
+  const early = first.map((one) => longer.find(({ variant }) => variant === one.variant) ?? one);
+  const late = await run(trials.filter(waits).filter(isSolved), (exercise) => ({
+    baseline: findBaseline(exercise),
+  }));
+  return { results: [...early, ...late], findBaseline };
+
+  async function run(some: readonly Trial[], instruct: (exercise: LessonExercise) => OpponentSettings) {
+    const requests = some.map(({ exercise, variant }) => ({
       ...judgeRequest(lesson, exercise, variant.text),
       ...(exercise.scene !== undefined && { opponent: instruct(exercise) }),
     }));
     const outcomes = requests.length === 0 ? [] : await execute(requests, options);
-    return trials.map((trial, place): Tried => ({ ...trial, result: outcomes[place]! }));
+    return some.map((trial, place): Tried => ({ ...trial, result: outcomes[place]! }));
   }
 }
 

@@ -13,7 +13,7 @@ import { isOwnCourse } from "../course/own-course.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
 import type { Problem } from "../course/problem.ts";
-import { asidesOf } from "../exercises/judge-exercises.ts";
+import { asidesOf } from "../exercises/code-problems.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import { withModules } from "../execute/with-modules.ts";
 import { recordedTexts, type RecordedTexts } from "../recordings/recording.ts";
