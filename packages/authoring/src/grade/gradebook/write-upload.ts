@@ -30,10 +30,8 @@ export async function writeUpload(
   { assignment, possible, cwd, outputs, lacksCorrections, commentOn, t, say }: Options,
 ): Promise<Decision[]> {
   const { book, request, file, downloadedAt } = download;
-  const { commentsAt, assumedYes } = book.source.layout;
   // An earlier upload that was given in place of its download is replaced, unless it may have the marks of another column.
   const name = uploadName(request.column === undefined ? file : request.file);
-  const isMoodle = book.platform === "Moodle";
   const ledger = await outputs.findLedger(name);
   const own = await openOwnMarks(download, { ledger, folder: resolve(cwd, dirname(name)), assignment, t });
   recordDownload(ledger, download, assignment);
@@ -58,25 +56,7 @@ export async function writeUpload(
   else say(`${written} has ${describeChanges(book, decisions, possible)}.`);
   for (const removed of await outputs.removeVersions(name, written))
     say(`The earlier ${removed} was removed, so that nobody uploads it by mistake.`);
-  if (written !== null && request.column === undefined) say(`The marks are in the column "${book.column}".`);
-  if (written !== null && request.writesComments && commentsAt === undefined)
-    say(`It has no comments, because only Moodle's worksheet takes them, in its column "Feedback comments".`);
-  if (written !== null && isMoodle)
-    say(
-      `Moodle keeps marks that were changed after ${formatMoment(downloadedAt)}. If that is not when you downloaded ${file}, download a new worksheet, and grade again.`,
-    );
-  if (written !== null && isMoodle && decisions.some(({ outcome, mark }) => outcome === "new" && mark === 0))
-    say("A mark of 0 is written as a millionth, because Moodle may skip a plain 0. It arrives as 0.");
-
-  // Other uploads repeat the bytes of their export, but Canvas reads only UTF-8.
-  if (written !== null && book.platform === "Canvas" && book.source.sheet.encoding === "windows-1252")
-    say(
-      `Warning: ${file} is not in UTF-8, so it was read as Windows-1252. If names look wrong in ${written}, save ${file} as "CSV UTF-8", and grade again.`,
-    );
-  if (written !== null && assumedYes !== undefined)
-    say(
-      `Warning: "${assumedYes}" in ${file} is taken to mean yes. If it means no, all marks are locked, so do not upload.`,
-    );
+  if (written !== null) for (const note of listUploadNotes(download, decisions, written)) say(note);
   if (isRevised)
     say(
       `If you have uploaded an earlier result of ${file}, download that table anew and grade again, or ${book.platform} may miss today's changes.`,
@@ -85,6 +65,40 @@ export async function writeUpload(
     say("Before you upload it, see the corrections below that were not read or not applied.");
   else if (written !== null) say(`When you have read this summary, upload ${written} to ${book.platform}.`);
   return decisions;
+}
+
+/** What the instructor should know about the upload with the name `written`. */
+function listUploadNotes(
+  { book, request, file, downloadedAt }: Download,
+  decisions: readonly Decision[],
+  written: string,
+): string[] {
+  const { commentsAt, assumedYes } = book.source.layout;
+  const notes: string[] = [];
+  if (request.column === undefined) notes.push(`The marks are in the column "${book.column}".`);
+  if (request.writesComments && commentsAt === undefined)
+    notes.push(
+      `It has no comments, because only Moodle's worksheet takes them, in its column "Feedback comments".`,
+    );
+  if (book.platform === "Moodle") {
+    notes.push(
+      `Moodle keeps marks that were changed after ${formatMoment(downloadedAt)}. If that is not when you downloaded ${file}, download a new worksheet, and grade again.`,
+    );
+    if (decisions.some(({ outcome, mark }) => outcome === "new" && mark === 0))
+      notes.push(
+        "A mark of 0 is written as a millionth, because Moodle may skip a plain 0. It arrives as 0.",
+      );
+  }
+  // Other uploads repeat the bytes of their export, but Canvas reads only UTF-8.
+  if (book.platform === "Canvas" && book.source.sheet.encoding === "windows-1252")
+    notes.push(
+      `Warning: ${file} is not in UTF-8, so it was read as Windows-1252. If names look wrong in ${written}, save ${file} as "CSV UTF-8", and grade again.`,
+    );
+  if (assumedYes !== undefined)
+    notes.push(
+      `Warning: "${assumedYes}" in ${file} is taken to mean yes. If it means no, all marks are locked, so do not upload.`,
+    );
+  return notes;
 }
 
 /** An older table lacks the marks that tutors have entered since. A table may have only one group, so each student has a moment. */
