@@ -12,7 +12,7 @@ import {
 import { checkSeedChoice, seedChoiceRules } from "../seed-choice.ts";
 import { checkHarsh } from "./check-harsh.ts";
 import { commonTimesMs, usualLongestStallMs } from "./code-times.ts";
-import { harshKindOfWay } from "./long-stall.ts";
+import { harshKindOfWay } from "./stall-aims.ts";
 import type { FullScenario, ServiceOptions } from "./options.ts";
 
 const settingRules = {

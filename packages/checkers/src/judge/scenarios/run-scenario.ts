@@ -1,21 +1,21 @@
 import { plainCount } from "@lightcone/base";
 import { type Meter, replay, type Run, simulate, type SimulateOptions } from "@lightcone/simulation";
-import { type AnyProtocol, capturePrints, describeServices, type Origin } from "@lightcone/simulation/parts";
+import { type AnyProtocol, describeServices, type Origin } from "@lightcone/simulation/parts";
 import { Failure, Passed, untested } from "../finding.ts";
 import { propertyCode } from "../property-code.ts";
 import { remember, type SeedChoice, seedsOf } from "../seed-choice.ts";
 import { attempt, fullAllowance } from "./attempt.ts";
-import { listCodeTimes, usualLongestStallMs } from "./code-times.ts";
 import { ScenarioCoverage } from "./coverage.ts";
 import { playTrial, withoutDeadlines } from "./deadlines.ts";
 import { checkInvariant, monitorOf } from "./invariants.ts";
 import { withLongRecovery } from "./long-recovery.ts";
 import type { FullScenario } from "./options.ts";
+import { addProbes } from "./probes.ts";
 import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./problem.ts";
 import { impurityIn } from "./purity.ts";
 import { smallest } from "./smallest.ts";
-import { addStallSeeds, type Target } from "./stall-schedule.ts";
-import { findStallTargets, runProbes, type Trial, trialOf, withAddedFaults } from "./trial.ts";
+import { addStallSeeds } from "./stall-schedule.ts";
+import { type Trial, trialOf, withAddedFaults } from "./trial.ts";
 
 /** Tries the seeds of a scenario until one fails. */
 export function runScenario(
@@ -26,7 +26,7 @@ export function runScenario(
 ): Failure | Passed {
   const said = new Map<string, string>();
   const protocol = watched(given, asked, said);
-  const scenario = withTimes(asked, protocol);
+  const scenario = addProbes(asked, player(protocol));
   const rules: Rules = { scenario, said, meter };
   const origin = originOfScenario(protocol, rules);
   const offset = meter?.seedOffset?.() ?? 0;
@@ -106,22 +106,6 @@ function failureOf(
       told: { headline: says, ...told, advice: told?.advice ?? advice?.[reason], clues, event },
     },
   );
-}
-
-/** Adds the times of async code, and the targets of its stalls. They are found when a seed first needs them. */
-function withTimes(scenario: FullScenario, protocol: AnyProtocol): FullScenario {
-  const { writtenTimesMs, longestStallMs = 0 } = scenario;
-  if (!writtenTimesMs) return scenario;
-  const mostMs = Math.max(longestStallMs, usualLongestStallMs);
-  const probe = () => runProbes(scenario, player(protocol));
-  const findTargets = () => findStallTargets(scenario, player(protocol));
-  let targets: Target[] | undefined;
-  let timesMs: number[] | undefined;
-  return {
-    ...scenario,
-    listTimes: () => (timesMs ??= listCodeTimes(writtenTimesMs, capturePrints(probe).value, mostMs)),
-    listStallTargets: () => (targets ??= capturePrints(findTargets).value),
-  };
 }
 
 const unrepeatable: Problem = {

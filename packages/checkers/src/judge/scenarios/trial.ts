@@ -15,9 +15,8 @@ import {
 } from "@lightcone/simulation";
 import { checkedOptions, nameNodes, type Rest } from "@lightcone/simulation/parts";
 import { crashAfterMessage } from "./crash-after-messages.ts";
-import { hasStall, listTargets, planStall } from "./long-stall.ts";
+import { hasStall, planStall } from "./long-stall.ts";
 import type { FullScenario, Variation } from "./options.ts";
-import type { Target } from "./stall-schedule.ts";
 import { standardClients } from "./standard-clients.ts";
 
 /** One seed of a scenario. */
@@ -37,7 +36,7 @@ export type Trial = {
   readonly lacksFetchLimit?: boolean;
 };
 
-const usualCalmAtMs = 3_000;
+export const usualCalmAtMs = 3_000;
 export const usualRecoverMs = 2_000;
 
 /** The default model of `testService` for this number of nodes. Nothing fails by chance, but all harsh faults are allowed. */
@@ -66,7 +65,7 @@ export function trialOf(
 }
 
 /** A preview of code that polls may end before its time. */
-const eventsOfPreview = 5_000;
+export const eventsOfPreview = 5_000;
 
 /** A trial with one long stall in place of the harsh faults. Null if none is possible. */
 function stalledTrial(
@@ -80,7 +79,7 @@ function stalledTrial(
   // The faults of `vary` may need the bound on crashed nodes, or a certain end.
   if (calm.scripted.length > 0 || changes.until) return null;
   const stall = planStall({
-    ...(scenario.harsh && { harsh: scenario.harsh }),
+    harsh: scenario.harsh,
     seed,
     model: options.model,
     nodes: scenario.targets ?? nameNodes(options.nodes, "testService"),
@@ -103,43 +102,12 @@ function stalledTrial(
   return { ...trial, stallMs: stall.forMs, mayBeCut: true };
 }
 
-/** The kinds of messages in a run without harsh faults, each with the ways in which it can stall. */
-export function findStallTargets(
-  scenario: FullScenario,
-  simulate: (options: SimulateOptions) => Run,
-): Target[] {
-  const { options } = trialOf(
-    { ...scenario, hasStalls: false, crashAfterMessages: false, harsh: [] },
-    1,
-    simulate,
-  );
-  const run = simulate({
-    ...options,
-    trace: true,
-    until: { timeMs: usualCalmAtMs, events: eventsOfPreview },
-  });
-  return listTargets(run, {
-    ...(scenario.harsh && { harsh: scenario.harsh }),
-    model: options.model,
-    nodes: scenario.targets ?? run.nodes,
-  });
-}
-
 /** The same trial, in which the clients also rest in these later periods. */
 export function withRests(trial: Trial, rests: readonly Rest[]): Trial {
   const { options } = trial;
   if (!options.workload) return trial;
   const workload = { ...options.workload, rests: [...(options.workload.rests ?? []), ...rests] };
   return { ...trial, options: { ...options, workload } };
-}
-
-/** The runs that show the timers of the code: one without harsh faults, and two with those of the scenario. */
-export function runProbes(scenario: FullScenario, simulate: (options: SimulateOptions) => Run): Run[] {
-  const plain = { ...scenario, hasStalls: false, crashAfterMessages: false };
-  const until = { timeMs: usualCalmAtMs, events: eventsOfPreview };
-  return [{ ...plain, harsh: [] }, plain, plain].map((each, place) =>
-    simulate({ ...trialOf(each, place + 1, simulate).options, trace: true, until }),
-  );
 }
 
 /** Runs are deterministic, so a crash that is aimed at a message of a first run changes nothing before that message. */
