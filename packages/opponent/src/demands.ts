@@ -30,7 +30,7 @@ export class Demands {
     this.settings = settings;
   }
 
-  /** A repair in a cell has none. */
+  /** An edited cell has none. */
   get hasBaseline(): boolean {
     return this.settings.isSolution === true || this.settings.baseline !== undefined;
   }

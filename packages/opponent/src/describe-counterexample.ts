@@ -1,26 +1,19 @@
 /** Describes how a play breaks a check: the sentence, the run, and the opponent's moves. */
-import { decodedPaths, inSeries, type Phrase, phrase, withPeriod } from "@lightcone/base";
-import { Failure } from "@lightcone/checkers/findings";
+import { inSeries, type Phrase, phrase, withPeriod } from "@lightcone/base";
+import type { Failure } from "@lightcone/checkers/findings";
 import { duration } from "@lightcone/diagrams/executions";
-import { brief, phrasing, stagingOf, wordedIn } from "@lightcone/diagrams/scene";
-import { type Execution, type Meter, type PictureOptions, replay, type Run } from "@lightcone/simulation";
-import {
-  type CheckFailure,
-  hasLoadedDraw,
-  isIdleTimer,
-  unansweredIn,
-  untilException,
-} from "@lightcone/simulation/parts";
+import { phrasing, stagingOf, wordedIn } from "@lightcone/diagrams/scene";
+import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
+import { type CheckFailure, unansweredIn, untilException } from "@lightcone/simulation/parts";
 import type { LocatedCounterexample } from "./attack.ts";
 import { applyTurns, exportExecution } from "./game.ts";
 import { USUAL_LONGEST_DELAY_MS } from "./long-delays.ts";
+import { type Check, describeSeed, describeThrown, reportFailure } from "./report-failure.ts";
 import { resolveGoal } from "./round-rules.ts";
-import { describeLimit, findReachedLimit, type RunLimit } from "./run-limits.ts";
+import { describeLimit, findReachedLimit } from "./run-limits.ts";
 import { describeMoves } from "./script-moves.ts";
 import { collectPhrases, joinSentences, type Sentence } from "./sentences.ts";
 import { listPendingEvents } from "./settle.ts";
-
-export type Check = { readonly id: string; readonly index: number };
 
 /** @param runs the scene's own run, and then its cases */
 export function describeCounterexample(
@@ -36,7 +29,7 @@ export function describeCounterexample(
   const run = applyTurns(seeded, turns, meter);
   const execution = exportExecution(run);
   const moves = describeOpponentMoves(counterexample, execution);
-  const longestMs = findLongestDelay(counterexample, scene);
+  const longestMs = findDelayLimit(counterexample, scene);
   const remarks: Sentence[] =
     longestMs === undefined ? moves : [phrase("longestDelay", { time: duration(longestMs * 1_000) })];
   if (choiceSeed !== undefined) remarks.push(describeSeed(choiceSeed, run));
@@ -53,47 +46,6 @@ export function describeCounterexample(
     limit,
   });
 }
-
-type Evidence = {
-  readonly check: Check;
-  readonly checks: NonNullable<PictureOptions["checks"]>;
-  readonly run: Run;
-  readonly execution: Execution;
-  /** Sentences that follow that of the check, and those that are only clues. */
-  readonly causes?: readonly Sentence[];
-  readonly remarks: readonly Sentence[];
-  /** The limit that has kept the run from being judged. */
-  readonly limit?: RunLimit | undefined;
-};
-
-export function reportFailure(failure: CheckFailure, evidence: Evidence): Failure {
-  const { check, checks, run, execution, causes = [], remarks, limit } = evidence;
-  const { says: complaint, reason = check.id, advice, phrased: own = [] } = failure;
-  // A bad call is the likely cause, so it comes first.
-  const sentences = [...describeBadCall(execution), complaint, ...causes];
-  const says = joinSentences(sentences);
-  const clues = joinSentences(remarks);
-  const hasOwnEnd = run.exception === null && limit === undefined;
-  const told = {
-    headline: run.exception === null ? says : undefined,
-    advice,
-    ...(clues && { clues }),
-    // Errors about code stay English, and so do the sentences around them.
-    ...(hasOwnEnd && { phrased: [...own, ...collectPhrases([...sentences, ...remarks])] }),
-  };
-  const sentence = advice === undefined ? says : `${says} ${advice}`;
-  // Such a run may be too large to leave the sandbox, and would take the verdict with it.
-  if (limit === "characters") return new Failure(sentence, { reason }, reason, { told });
-  // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
-  const shows = run.drawn({ game: false, checks });
-  const event = run.exception?.event ?? findLastActiveEvent(execution);
-  return new Failure(sentence, { reason, shows, event }, reason, { told, origin: { run: shows } });
-}
-
-export const describeThrown = ({ node, text }: NonNullable<Run["exception"]>): CheckFailure => ({
-  says: withPeriod(`At node ${node}, the code throws ${text}`),
-  reason: "throws",
-});
 
 function describeFailure(
   counterexample: LocatedCounterexample,
@@ -130,7 +82,7 @@ function describeOpponentMoves({ script, turns }: LocatedCounterexample, executi
 }
 
 /** The limit of long delays, if the play has one that may come from their search. That of a menu or a button can be longer. */
-function findLongestDelay({ turns, hasLongDelay }: LocatedCounterexample, scene: Run): number | undefined {
+function findDelayLimit({ turns, hasLongDelay }: LocatedCounterexample, scene: Run): number | undefined {
   const given = resolveGoal(scene)?.faults?.longestDelayMs;
   const longestMs = hasLongDelay ? (given ?? USUAL_LONGEST_DELAY_MS) : given;
   const delays = turns
@@ -139,9 +91,6 @@ function findLongestDelay({ turns, hasLongDelay }: LocatedCounterexample, scene:
   if (longestMs === undefined || delays.length === 0) return undefined;
   return delays.every(({ forMs }) => forMs <= longestMs) ? longestMs : undefined;
 }
-
-export const describeSeed = (choiceSeed: number, { trace }: Run): Phrase =>
-  phrase(hasLoadedDraw(choiceSeed, trace.draws.loadable) ? "extremeDraws" : "unluckyDraws");
 
 /** Facts that the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
 function describeEnd(run: Run, execution: Execution): Sentence[] {
@@ -154,30 +103,3 @@ function describeEnd(run: Run, execution: Execution): Sentence[] {
   if (client !== undefined) sentences.push(phrase(goesOn ? "noAnswerYet" : "neverAnswered", { client }));
   return sentences;
 }
-
-/** The statuses that mean a mistake in the call itself. */
-const BAD_CALLS = [400, 404, 405];
-
-function describeBadCall({ envelopes, messages, nodes }: Execution): Phrase[] {
-  const sent = envelopes.map(({ from, to, message }) => ({ from, to, fields: Object(messages[message]) }));
-  const answer = sent.find(({ fields }) => fields.type === "Answer" && BAD_CALLS.includes(fields.status));
-  const call = sent.find(
-    ({ from, fields }) => from === answer?.to && fields.type === "Call" && fields.id === answer.fields.id,
-  );
-  if (answer === undefined || call === undefined) return [];
-  const { status, body } = answer.fields;
-  const hasReason = typeof body === "string" && body !== "";
-  return [
-    phrase("badCall", {
-      request: brief(decodedPaths(String(call.fields.request)), 80),
-      node: nodes[answer.from]!,
-      status: hasReason
-        ? phrase("namedValue", { name: status, value: brief(decodedPaths(body), 120) })
-        : status,
-    }),
-  ];
-}
-
-/** A run often ends with the timeout of a call that has its answer. */
-const findLastActiveEvent = (execution: Execution): number =>
-  execution.events.findLastIndex((_, event) => !isIdleTimer(execution, event));

@@ -4,8 +4,7 @@ import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, isLive } from "@lightcone/simulation/parts";
 import { createGame, waiveBudget } from "./game.ts";
 import { requireGradableScene } from "./judge-scene.ts";
-import { SETTLE_LIMITS } from "./round-plays.ts";
-import { settle } from "./settle.ts";
+import { settle, SETTLE_LIMITS } from "./settle.ts";
 
 /** The names of the services that still have a timer when the opponent gives up waiting, in the scene or in a case with a goal. */
 export function answerEndlessTimers([shown]: readonly Run[], _question: unknown, meter: Meter): string[] {

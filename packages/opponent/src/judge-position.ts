@@ -1,7 +1,6 @@
 /** Reads the outcome of a play. */
 import { movesIn, outcomeOf, type Position } from "@lightcone/diagrams/game";
 import type { Counterexample } from "./attack.ts";
-import { findComplaint, listFailedChecks } from "./round-plays.ts";
 import { findReachedLimit } from "./run-limits.ts";
 
 /** Null if the code has done its job. */
@@ -23,4 +22,13 @@ export function describePlay(position: Position) {
     script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`),
     ...(failed.length > 0 && { failedChecks: failed, events: execution.total }),
   };
+}
+
+/** The indexes of the checks that fail. */
+export const listFailedChecks = ({ execution }: Position): number[] =>
+  (execution.appearance?.checks ?? []).flatMap(({ failure }, index) => (failure ? index : []));
+
+/** The complaint of the first check that fails. */
+function findComplaint({ execution }: Position): string | undefined {
+  return execution.appearance?.checks?.find(({ failure }) => failure)?.failure?.says;
 }

@@ -4,7 +4,8 @@ import { findingOf, type Judgment, judgmentOf, Passed, untested } from "@lightco
 import { type Meter, Mistake, Run } from "@lightcone/simulation";
 import { listChecks, originOf, withOrigin } from "@lightcone/simulation/parts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
-import { type Check, describeCounterexample } from "./describe-counterexample.ts";
+import { describeCounterexample } from "./describe-counterexample.ts";
+import type { Check } from "./report-failure.ts";
 import { attackWithScenarios } from "./scenarios/attack-scenarios.ts";
 import { describeLimits } from "./scenarios/describe-limits.ts";
 import { describeScenario } from "./scenarios/describe-scenario.ts";

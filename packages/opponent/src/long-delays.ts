@@ -20,8 +20,9 @@ type Options = { readonly meter: Observer; readonly effort?: number | undefined 
 
 /** For edited code: the result of the usual search, unless a long delay refutes code that has survived it. */
 export function continueWithLongDelays(usual: Attack, run: Run, options: Options): Attack {
-  const rules = usual.kind === "survived" ? readLongDelayRules(run, new Demands()) : null;
-  if (usual.kind !== "survived" || rules === null) return usual;
+  if (usual.kind !== "survived") return usual;
+  const rules = readLongDelayRules(run, new Demands());
+  if (rules === null) return usual;
   const { effort = LONG_DELAYS_EFFORT } = options;
   const meter = continueCount(options.meter, countSearchedPlays(usual));
   const long = attackRepair(run, rules, { meter, effort });

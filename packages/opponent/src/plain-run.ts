@@ -1,9 +1,10 @@
 /** Judges the run without a move. If it is stuck, the verdict is known, and each further run would take long to say the same. */
-import { notation, type Position } from "@lightcone/diagrams/game";
+import type { Position } from "@lightcone/diagrams/game";
 import { isCut } from "@lightcone/diagrams/scene";
 import type { Execution } from "@lightcone/simulation";
-import { listFailedChecks, type RoundPlays } from "./round-plays.ts";
-import { listPendingEvents } from "./settle.ts";
+import { listFailedChecks } from "./judge-position.ts";
+import type { RoundPlays } from "./round-plays.ts";
+import { createWaitingTurn, listPendingEvents } from "./settle.ts";
 
 /** A run that has this many events by the end that its author chose, and still goes on, is taken for an endless loop. */
 const ENDLESS_EVENTS = 10_000;
@@ -18,11 +19,6 @@ export const isEndless = (execution: Execution): boolean =>
 export function findFailingBeginning(played: RoundPlays, { execution }: Position): Position | null {
   const until = execution.events[BEGINNING_EVENTS]?.at;
   if (!isCut(execution) || !until) return null;
-  const beginning = played.stopAt({
-    name: notation.keepRunning,
-    now: { micros: 0, event: 0 },
-    edits: [],
-    until,
-  });
+  const beginning = played.stopAt(createWaitingTurn(until));
   return !isCut(beginning.execution) && listFailedChecks(beginning).length > 0 ? beginning : null;
 }

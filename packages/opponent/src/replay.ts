@@ -11,11 +11,10 @@ import {
 import type { Meter, Run } from "@lightcone/simulation";
 import { createGame, type Game, waiveBudget } from "./game.ts";
 import { isReplayQuestion, type Replay } from "./replay-question.ts";
-import { SETTLE_LIMITS } from "./round-plays.ts";
 import { targetsSameCall } from "./same-call.ts";
 import { followScript } from "./script.ts";
 import { parseStepOffset } from "./script-moves.ts";
-import { settle } from "./settle.ts";
+import { settle, SETTLE_LIMITS } from "./settle.ts";
 import { findChoice } from "./write-script.ts";
 
 /** Null if the question is about no game among these runs, or if the play gets no verdict. */

@@ -7,21 +7,15 @@ import {
   type Position,
   type Turn,
 } from "@lightcone/diagrams/game";
-import { draw, Mistake, type Run, stream } from "@lightcone/simulation";
+import { Mistake, type Run } from "@lightcone/simulation";
 import { isLive, type StoredMove } from "@lightcone/simulation/parts";
 import { createGame, type Game, type Observer } from "./game.ts";
+import { listFailedChecks } from "./judge-position.ts";
 import { measurePlay, measureRun } from "./plays.ts";
 import type { Plan, RoundRules } from "./round-rules.ts";
+import { Dice } from "./scenarios/dice.ts";
 import { type ScheduledMove, scheduleMove, shortenFault } from "./schedule-move.ts";
-import { settle, type SettleLimits } from "./settle.ts";
-
-/** The events for which a run may go on. A play is "plain" if each move waits for the one before it. Those are few, so they get more. */
-export const SETTLE_LIMITS = {
-  plain: { events: 3_000, eventsForTimeout: 20_000 },
-  other: { events: 100, eventsForTimeout: 100 },
-  /** Checks are about the end of a run, so a timer that is still to fire gets its turn. */
-  checked: { events: 100, eventsForTimeout: 3_000 },
-};
+import { settle, SETTLE_LIMITS, type SettleLimits } from "./settle.ts";
 
 /** Code may poll all through a long delay. Such a play is left out once it has added this many events to the run. */
 const LONGEST_WAIT = 8_000;
@@ -31,15 +25,6 @@ const FORECAST_BASIS = 5;
 
 /** A play in the queue, with the remaining turns of the plans that begin with it. */
 type Branch = { readonly turns: readonly Turn[]; readonly plans: readonly Plan[]; readonly isPlain: boolean };
-
-/** The complaint of the first check that fails. */
-export function findComplaint({ execution }: Position): string | undefined {
-  return execution.appearance?.checks?.find(({ failure }) => failure)?.failure?.says;
-}
-
-/** The indexes of the checks that fail. */
-export const listFailedChecks = ({ execution }: Position): number[] =>
-  (execution.appearance?.checks ?? []).flatMap(({ failure }, index) => (failure ? index : []));
 
 export class RoundPlays {
   /** The work so far, in events. */
@@ -65,7 +50,7 @@ export class RoundPlays {
   /** For each turn of a plan that the search has reached, the moves that it could make there. */
   private readonly made = new Map<Plan[number], Set<StoredMove>>();
 
-  constructor(run: Run, rules: RoundRules, meter: Observer, isCoarse = false) {
+  constructor(run: Run, rules: RoundRules, meter: Observer, isCoarse: boolean) {
     this.run = run.drawn({ narrate: () => undefined, moves: {} });
     this.isCoarse = isCoarse;
     this.limits = rules.hasChecks ? SETTLE_LIMITS.checked : SETTLE_LIMITS.other;
@@ -140,22 +125,21 @@ export class RoundPlays {
 
   /** The outcome after each move of one attack, whose moves, moments and lengths follow from the seed. */
   *drawAttack(seed: number): Generator<Position> {
-    const chance = stream(seed, "attack");
-    let draws = 0;
-    const pick = <Item>(items: readonly Item[]) => items[Math.floor(draw(chance, draws++) * items.length)];
+    const dice = new Dice(seed, "attack");
     const timing = { hasClocks: this.hasClocks, isCoarse: false };
     let turns: readonly Turn[] = [];
-    for (const choices of pick(this.rules.plans) ?? []) {
+    for (const choices of dice.chooseFrom(this.rules.plans) ?? []) {
       const position = turns.length === 0 ? this.settledView : this.viewed.after(turns);
       const waysByMove = choices.map((move) => [...scheduleMove(position, move, timing)]);
       for (const [place, move] of choices.entries())
         if (waysByMove[place]!.length > 0) this.made.get(choices)?.add(move);
-      const way = pick(pick(waysByMove.filter((ways) => ways.length > 0)) ?? []);
+      const waysOfMove = dice.chooseFrom(waysByMove.filter((ways) => ways.length > 0)) ?? [];
+      const way = dice.chooseFrom(waysOfMove);
       const longest = way && this.tryMove(position, way.scheduled, this.limits);
       if (!way || !longest) return;
       yield longest;
       turns = longest.turns;
-      const shorter = pick([true, false]) && pick(shortenFault(way, longest.execution, false));
+      const shorter = dice.chance(0.5) && dice.chooseFrom(shortenFault(way, longest.execution, false));
       const shortened = shorter && this.tryMove(position, shorter, this.limits);
       if (!shortened) continue;
       yield shortened;

@@ -13,6 +13,14 @@ export type SettleLimits = {
   readonly eventsForTimeout: number;
 };
 
+/** The events for which a run may go on. A play is "plain" if each move waits for the one before it. Those are few, so they get more. */
+export const SETTLE_LIMITS = {
+  plain: { events: 3_000, eventsForTimeout: 20_000 },
+  other: { events: 100, eventsForTimeout: 100 },
+  /** Checks are about the end of a run, so a timer that is still to fire gets its turn. */
+  checked: { events: 100, eventsForTimeout: 3_000 },
+};
+
 /** The same play with a later end. A run that only repeats itself counts as settled, unless a clock can change a node's mind. */
 export function settle(
   game: Game,
@@ -26,7 +34,7 @@ export function settle(
   let position = played;
   while (!isDecided(position)) {
     const { execution, turns } = position;
-    const last = turns.at(-1) ?? createWaitingTurn(execution);
+    const last = turns.at(-1) ?? createWaitingTurn(execution.endedAt);
     const pending = listPendingEvents(execution);
     const halfway = (last.now.micros + last.until) / 2;
     const hasLongTimeout = pending.some(({ since }) => since < halfway);
@@ -59,11 +67,11 @@ function isDecided(position: Position): boolean {
   return outcome === "threw" || outcome === "unjudged";
 }
 
-const createWaitingTurn = ({ endedAt }: Execution): Turn => ({
+export const createWaitingTurn = (until: number): Turn => ({
   name: notation.keepRunning,
   now: { micros: 0, event: 0 },
   edits: [],
-  until: endedAt,
+  until,
 });
 
 /** An event that is still to come. Equal causes have the same effect on equal states. */

@@ -6,11 +6,12 @@ import type { Picks } from "./scenario.ts";
 type Any = Parameters<Scenarios["request"]>[0]["any"];
 
 const PICK_COUNT = 8;
+const HIGHEST_PICK = 0.999;
 
 export const PLAIN_PICKS: Picks = Array.from({ length: PICK_COUNT }, () => 0);
 
 /** The picks that give each number its maximum, and each choice its last value. */
-export const MOST_PICKS: Picks = PLAIN_PICKS.map(() => 0.999);
+export const MOST_PICKS: Picks = PLAIN_PICKS.map(() => HIGHEST_PICK);
 
 /** The share of the picks that give less than the limit. */
 const BELOW_LIMIT = 0.8;
@@ -29,7 +30,7 @@ export function createAny(picks: Picks): Any {
   function takePick(): number {
     const round = Math.floor(count / PICK_COUNT);
     const pick = picks[count++ % PICK_COUNT]!;
-    return pick === MOST_PICKS[0] ? pick : (pick * (1 + 7_919 * round)) % 1;
+    return pick === HIGHEST_PICK ? pick : (pick * (1 + 7_919 * round)) % 1;
   }
   return {
     of: (...values) => values[Math.floor(takePick() * values.length)]!,
@@ -49,7 +50,7 @@ export function listUnusualPicks({ request }: Scenarios): Picks[] {
       return first;
     },
     upTo() {
-      alternatives.push([0.999]);
+      alternatives.push([HIGHEST_PICK]);
       return 0;
     },
   };

@@ -9,7 +9,7 @@ import {
   UnseenRun,
   withoutPrints,
 } from "@lightcone/simulation/parts";
-import { describeThrown } from "../describe-counterexample.ts";
+import { describeThrown } from "../report-failure.ts";
 import { Saboteur } from "./saboteur.ts";
 import type { Scenario } from "./scenario.ts";
 import { type Scene, type Staged, stageScenario } from "./stage.ts";
