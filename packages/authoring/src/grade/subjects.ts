@@ -55,7 +55,7 @@ export function subjectFinder(
 
 async function findDrill(reader: CourseReader, given: GivenDrill): Promise<Subject | string> {
   const assignment = loaded(await reader.course()).assignments?.find(({ id }) => id === given.assignment);
-  const subjects = assignment ? await assignedSubjects(reader, assignment) : [];
+  const subjects = assignment ? await loadSubjects(reader, assignment) : [];
   const found = subjects.find((subject) => isDrillOf(given, subject));
   if (found !== undefined) return { ...found, tasks: [] };
   return `the course has no assignment "${given.assignment}" with the drill ${given.lesson}/${given.exercise}.`;
@@ -71,13 +71,19 @@ export function findAssignment({ assignments = [] }: Course, id: string): Assign
   throw new Refusal(`There is no assignment "${id}". ${didYouMean(id, ids)}${choice}`);
 }
 
-/** The subjects of an assignment. A lab ends with its last assigned stage. */
+/** The subjects of an assignment, ready to judge. This may compile the course's modules. */
 export async function assignedSubjects(reader: CourseReader, assignment: Assignment): Promise<Subject[]> {
+  const subjects = await loadSubjects(reader, assignment);
+  return Promise.all(subjects.map((subject) => addHiddenModules(reader, subject)));
+}
+
+/** A lab ends with its last assigned stage. */
+async function loadSubjects(reader: CourseReader, assignment: Assignment): Promise<Subject[]> {
   const course = loaded(await reader.course());
   const groups = Map.groupBy(loaded(await loadTasks(reader, assignment)), ({ answer }) =>
     JSON.stringify(answer),
   );
-  const subjects = [...groups.values()].map((group): Subject => {
+  return [...groups.values()].map((group): Subject => {
     const tasks = group.map(({ name, title, points, ...task }) => ({
       name,
       title,
@@ -99,7 +105,6 @@ export async function assignedSubjects(reader: CourseReader, assignment: Assignm
     const last = Math.max(...tasks.map(({ stages }) => stages!.at(-1)!.number));
     return { lab: { ...first.lab, stages: first.lab.stages.slice(0, last) }, tasks };
   });
-  return Promise.all(subjects.map((subject) => addHiddenModules(reader, subject)));
 }
 
 /** A lab needs no such list: it names all modules that an answer may import, and the site has these. */
