@@ -53,7 +53,7 @@ test("the search finds a function, its example runs, and a hover and an error li
   await course.open("");
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByRole("dialog").getByRole("combobox").fill("preferenceList");
-  await page.getByRole("option", { name: "preferenceList, lightcone/protocols/hash-ring" }).click();
+  await page.getByRole("option", { name: "preferenceList lightcone/protocols/hash-ring" }).click();
   await expect(page.locator("#preferenceList")).toBeInViewport();
   const cell = course.cell("preference-list");
   await cell.run();

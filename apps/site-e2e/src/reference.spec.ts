@@ -16,12 +16,12 @@ test.describe("the search", () => {
     await expect(field).toBeFocused();
     await page.keyboard.type("indistingishable execution"); // with a typing mistake
     const options = dialog.getByRole("option");
-    await expect(options.first()).toHaveAccessibleName("indistinguishable, Glossary");
+    await expect(options.first()).toHaveAccessibleName(/^indistinguishable Glossary /);
     await expect(options.first()).toHaveAttribute("aria-selected", "true");
     expect(await barriersInBothPalettes(page)).toEqual([]);
     await page.keyboard.press("ArrowDown");
     const second = options.nth(1);
-    await expect(second).toHaveAccessibleName("Slow or dead?, System models");
+    await expect(second).toHaveAccessibleName(/^Slow or dead\? System models /);
     await expect(second).toHaveAttribute("aria-selected", "true");
     await expect(field).toHaveAttribute("aria-activedescendant", (await second.getAttribute("id"))!);
     await page.keyboard.press("Enter");

@@ -381,7 +381,7 @@ test("a move stays with its run, although the run beside it has the same fingerp
   await expect(scene.changes).toContainText("Your moves in “Twin”: Crash C.");
 
   await scene.event(3).last().click();
-  await scene.button("Deliver News to B twice").click();
+  await scene.button("Deliver twice: News to B").click();
   await expect(scene.changes).toContainText("Crash C; News from A to B arrives twice.");
   await expect(scene.locator).toContainText("Beyond the model: messages arrive twice");
 });

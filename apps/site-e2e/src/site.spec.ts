@@ -82,7 +82,7 @@ test("pages, assets, search, cells and editor also work under a base path", asyn
   await page.keyboard.press("/");
   const dialog = page.getByRole("dialog", { name: "Search the course" });
   await dialog.getByRole("combobox").fill("system models");
-  await dialog.getByRole("option", { name: "System models, Models", exact: true }).click();
+  await dialog.getByRole("option", { name: /^System models Models / }).click();
   await expect(page).toHaveURL(/\/course\/lessons\/system-models\//);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("System models");
   const cell = page.locator("#cell-timeouts");

@@ -149,7 +149,6 @@ function Result({ id, found, isChosen, onPoint, onOpen }: ResultProps) {
       role="option"
       {...inLanguage(found.entry.language)}
       aria-selected={isChosen}
-      aria-label={`${title}, ${within}`}
       tabIndex={-1}
       href={address}
       onPointerMove={onPoint}

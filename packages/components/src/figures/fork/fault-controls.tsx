@@ -64,7 +64,7 @@ function Message({ execution, envelope, isReceived, isBusy, onChange }: MessageP
         Lose
       </ActionButton>
       <ActionButton
-        label={`Deliver ${name} twice`}
+        label={`Deliver twice: ${name}`}
         isBusy={isBusy}
         onAct={() => onChange(onMessage.repeat(execution, envelope))}
       >
