@@ -7,7 +7,7 @@ import { type Execution, type Meter, replay, type Run } from "@lightcone/simulat
 import { type CheckFailure, unansweredIn, untilException } from "@lightcone/simulation/parts";
 import type { LocatedCounterexample } from "./attack.ts";
 import { applyTurns, exportExecution } from "./game.ts";
-import { USUAL_LONGEST_DELAY_MS } from "./long-delays.ts";
+import { limitByFairness, USUAL_LONGEST_DELAY_MS } from "./long-delays.ts";
 import { type Check, describeSeed, describeThrown, reportFailure } from "./report-failure.ts";
 import { resolveGoal } from "./round-rules.ts";
 import { describeLimit, findReachedLimit } from "./run-limits.ts";
@@ -89,7 +89,7 @@ function findDelayLimit({ turns, hasLongDelay }: LocatedCounterexample, scene: R
     .flatMap(({ edits }) => edits.map(({ edit }) => edit))
     .filter((edit) => edit.kind === "delay");
   if (longestMs === undefined || delays.length === 0) return undefined;
-  return delays.every(({ forMs }) => forMs <= longestMs) ? longestMs : undefined;
+  return delays.every(({ forMs }) => forMs <= longestMs) ? limitByFairness(longestMs, scene) : undefined;
 }
 
 /** Facts that the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */

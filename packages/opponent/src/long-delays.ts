@@ -34,6 +34,12 @@ export function continueWithLongDelays(usual: Attack, run: Run, options: Options
   };
 }
 
+/** No delay is longer than the fairness bound of the model. */
+export function limitByFairness(delayMs: number, { options }: Run): number {
+  const { timing } = options.model;
+  return timing.kind === "asynchronous" ? Math.min(delayMs, timing.fairMs) : delayMs;
+}
+
 /** Null if there are no such delays. A repair may give up after one, so it has no duty here. */
 export function readLongDelayRules(run: Run, demands: Demands): RoundRules | null {
   const given = resolveGoal(run);
@@ -41,8 +47,7 @@ export function readLongDelayRules(run: Run, demands: Demands): RoundRules | nul
   const wantedMs =
     given?.faults?.longestDelayMs ?? (demands.hasBaseline ? USUAL_LONGEST_DELAY_MS : undefined);
   if (given === undefined || wantedMs === undefined) return null;
-  const { timing } = run.options.model;
-  const limitMs = Math.min(wantedMs, timing.kind === "asynchronous" ? timing.fairMs : Infinity);
+  const limitMs = limitByFairness(wantedMs, run);
   const { duty: _duty, solution: _solution, ...goal } = given;
   const delays = listAllowedMoves(run, goal, { hasButtons: false }).filter(
     ({ actions }) => actions[0]!.kind === "delay",

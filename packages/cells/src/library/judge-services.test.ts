@@ -76,7 +76,9 @@ judgeScene(simulateServices({ app: { "POST /visit": () => visit() }, office, doo
 
   test("stay within the bound of the model", () => {
     const scene = door(`{ ${link}, longestDelayMs: 86_400_000 }`).replace("ms < 1_500", "ms < 60_000");
-    expect(judged(visit(""), scene).words[0]).toMatch(/Ann enters late.*Delay .* for 3600 s/);
+    const [words] = judged(visit(""), scene).words;
+    expect(words).toMatch(/Ann enters late.*Delay .* for 3600 s/);
+    expect(words).toContain("may delay a message for up to 3600 s");
   });
 
   test("let a right answer give up", () =>
