@@ -53,7 +53,7 @@ export { duration } from "./words/duration.ts";
 export { type Handler, handlerOf } from "./words/handler.ts";
 export { letterOf, lettersAt } from "./words/letter.ts";
 export { sentence } from "./words/sentence.ts";
-export { shownState } from "./words/service-state.ts";
+export { shownState } from "./words/shown-facts.ts";
 export { stoppedSentence } from "./words/stopped.ts";
 export { table } from "./words/table.ts";
 export { type Field, fieldsAround } from "./words/world.ts";

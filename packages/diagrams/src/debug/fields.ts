@@ -3,7 +3,7 @@ import type { Execution, Value } from "@lightcone/simulation";
 import { linksOf, valueAt } from "@lightcone/simulation/parts";
 import { isSame } from "../same.ts";
 import { fieldName, isList } from "../words/inspect.ts";
-import { factsIn, isServiceState, WAITS_FOR } from "../words/service-state.ts";
+import { factsIn, isServiceState, WAITS_FOR } from "../words/shown-facts.ts";
 
 /** A field of a node's state. An empty path is the whole state. */
 export type StateField = { readonly node: number; readonly path: readonly string[] };

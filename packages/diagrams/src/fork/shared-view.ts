@@ -5,7 +5,7 @@ import { grouped } from "../shown/numbers.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { duration } from "../words/duration.ts";
 import { inspect } from "../words/inspect.ts";
-import { shownState } from "../words/service-state.ts";
+import { shownState } from "../words/shown-facts.ts";
 import { describeCause } from "../words/step-words.ts";
 import { brief } from "../words/visible.ts";
 

@@ -3,7 +3,7 @@ import type { Execution, StateView } from "@lightcone/simulation";
 import { timetableOf } from "../space-time/timetable.ts";
 import { defaultRoleAndTerm, defaultView } from "./default-view.ts";
 import { type RoleLabel, roleLabelOf } from "./role-label.ts";
-import { shownState } from "../words/service-state.ts";
+import { shownState } from "../words/shown-facts.ts";
 import { english } from "../words/wording.ts";
 
 type Change = { readonly event: number; readonly view: StateView };

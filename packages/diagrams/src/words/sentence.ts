@@ -3,7 +3,7 @@ import type { Execution, Value } from "@lightcone/simulation";
 import { duration } from "./duration.ts";
 import { inspect } from "./inspect.ts";
 import { nodeName } from "./message.ts";
-import { isServiceState, shownState, WAITS_FOR } from "./service-state.ts";
+import { isServiceState, shownState, WAITS_FOR } from "./shown-facts.ts";
 import { stateChange } from "./state-change.ts";
 import { broken, describeCause, sends, timersSet } from "./step-words.ts";
 

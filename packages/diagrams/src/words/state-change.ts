@@ -1,7 +1,7 @@
 import type { Execution, Value } from "@lightcone/simulation";
 import { isSame } from "../same.ts";
 import { fieldName, inspect, isRecord } from "./inspect.ts";
-import { describeAwaited, factsIn, WAITS_FOR } from "./service-state.ts";
+import { describeAwaited, factsIn, WAITS_FOR } from "./shown-facts.ts";
 
 /**
  * One field that a step changed. Null means that the field did not exist. A state that is not a record is shown as the

@@ -3,7 +3,7 @@ import type { Execution, ExecutionTimer, Fate } from "@lightcone/simulation";
 import { linksOf, timerDeedOf, timerKindOf } from "@lightcone/simulation/parts";
 import { duration } from "./duration.ts";
 import { messageAt, nodeName } from "./message.ts";
-import { isServiceState } from "./service-state.ts";
+import { isServiceState } from "./shown-facts.ts";
 import { brief } from "./visible.ts";
 
 /** Why a step happened, without its time and node: "received Ack from A (sent at 100 ms, 53 ms under way)". */

@@ -1,7 +1,7 @@
 import type { Execution } from "@lightcone/simulation";
 import { trimmed } from "./duration.ts";
 import { nodeName } from "./message.ts";
-import { WAITS_FOR } from "./service-state.ts";
+import { WAITS_FOR } from "./shown-facts.ts";
 import { stateChange } from "./state-change.ts";
 import { broken, describeCause, sends, timersSet } from "./step-words.ts";
 

@@ -1,7 +1,7 @@
 import type { Execution, Value } from "@lightcone/simulation";
 import { isSame } from "../same.ts";
 import { fieldName, inspect, isRecord } from "./inspect.ts";
-import { shownState } from "./service-state.ts";
+import { shownState } from "./shown-facts.ts";
 
 /** A field of a node's state before and after a step; null if the state did not have the field then. */
 export type Field = {

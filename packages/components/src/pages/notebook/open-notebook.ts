@@ -13,7 +13,13 @@ import type { Lesson, Urls } from "../../session/lesson.ts";
 import type { RecordedChoice } from "../../session/recorded-choices.ts";
 import type { RunnerParts } from "../../session/runner.ts";
 import { createLessonSession } from "../../session/lesson-session.ts";
-import { runsCells, type CourseSession, type Session, type SessionParts } from "../../session/session.ts";
+import {
+  runsCells,
+  type CourseSession,
+  type LessonSession,
+  type Session,
+  type SessionParts,
+} from "../../session/session.ts";
 import { announcement, oldOutputMessage, statusOf } from "../../session/words.ts";
 import { keepLoading, load, onDemand } from "../../session/loading/loader.ts";
 import { loadJson } from "../../session/loading/files.ts";
@@ -24,7 +30,7 @@ export const openNotebook = (
   urls: Urls,
   keepsWork: boolean,
   translation?: Translation,
-): NotebookParts => {
+): NotebookParts & { readonly session: LessonSession } => {
   const opened = openSession((parts) => createLessonSession(lesson, parts), urls, keepsWork, translation);
   return { ...opened, project: { ...opened.project, isLesson: true } };
 };

@@ -4,7 +4,7 @@ import type { Execution } from "@lightcone/simulation";
 import { httpText, isIdleTimer, linksOf } from "@lightcone/simulation/parts";
 import { endOfPause } from "../../cluster/condition.ts";
 import { roughDuration } from "../../words/duration.ts";
-import { isServiceState } from "../../words/service-state.ts";
+import { isServiceState } from "../../words/shown-facts.ts";
 import { timerName } from "../../words/step-words.ts";
 import { isOfClient, type Speech, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";

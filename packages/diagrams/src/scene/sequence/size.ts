@@ -1,7 +1,7 @@
 /** Decides whether the runs of a scene are drawn as sequence diagrams, and how large. */
 import type { LogView } from "@lightcone/simulation";
 import { partIn } from "../../state/rows.ts";
-import { isServiceState } from "../../words/service-state.ts";
+import { isServiceState } from "../../words/shown-facts.ts";
 import type { Size } from "../floor/floor.ts";
 import { clamp } from "../floor/marks.ts";
 import { entryOf } from "../part-words.ts";

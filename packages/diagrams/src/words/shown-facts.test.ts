@@ -4,7 +4,7 @@ import { changeOf, fieldsIn } from "../debug/fields.ts";
 import { viewAt } from "../state/view-at.ts";
 import { describeEvent } from "./event-details.ts";
 import { sentence } from "./sentence.ts";
-import { shownState } from "./service-state.ts";
+import { shownState } from "./shown-facts.ts";
 import { table } from "./table.ts";
 import { fieldsAround } from "./world.ts";
 
