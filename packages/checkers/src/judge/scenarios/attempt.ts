@@ -1,10 +1,8 @@
 /** Runs one seed until it has a verdict, or until waiting for one would take too many events. */
-import type { Run } from "@lightcone/simulation";
+import type { Played } from "./deadlines.ts";
 import { withLongRecovery } from "./long-recovery.ts";
 import { type Problem, problemIn, type Rules } from "./problem.ts";
 import { type Trial, withCalmDelays } from "./trial.ts";
-
-type Played = { readonly trial: Trial; readonly run: Run };
 
 /** `isCut` says that the run has ended before its recovery could be judged. */
 export type Attempt = Played & { readonly found: Problem | null; readonly isCut: boolean };

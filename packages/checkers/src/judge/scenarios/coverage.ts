@@ -20,7 +20,7 @@ import { findLongestFault, type LongFault } from "./longest-fault.ts";
 import type { FullScenario } from "./options.ts";
 import { onlyRefusedSince, withoutExcusedOperations } from "./refusals.ts";
 import { describeTimes } from "./time-clues.ts";
-import { usualRecoverMs } from "./trial.ts";
+import { findLastRequestMs, usualRecoverMs } from "./trial.ts";
 
 /** The kind of fault by which each harsh fault shows in a run. */
 const signOf: Readonly<Record<HarshKind, FaultKind>> = {
@@ -56,6 +56,7 @@ export class ScenarioCoverage {
   private readonly onlyRefused = new Map<string, number>();
   private longestFault: LongFault | null = null;
   private cutRuns = 0;
+  private hasFinishedScript = false;
 
   constructor(protocol: AnyProtocol, scenario: FullScenario) {
     this.protocol = protocol;
@@ -69,7 +70,8 @@ export class ScenarioCoverage {
   }
 
   /** Adds a run in which nothing went wrong. */
-  add({ run, trial: { scripted, calmAtMs }, isCut }: Attempt): void {
+  add({ run, trial: { options, scripted, calmAtMs }, isCut }: Attempt): void {
+    this.hasFinishedScript ||= findLastRequestMs(options.workload) < options.until.timeMs;
     if (isCut) this.cutRuns++;
     if (this.scenario.writtenTimesMs) this.longestFault = findLongestFault(run, this.longestFault);
     const { faults: common = [], harsh, progress } = this.scenario;
@@ -148,6 +150,9 @@ export class ScenarioCoverage {
     const gaps = [
       ...gapsIn({ ...coverage, ...(!expectsReplies && { expectedOperations: {} }) }),
       ...this.harshGaps(),
+      ...(this.hasFinishedScript
+        ? []
+        : ["The runs end before the last request of the script: raise untilMs."]),
       ...this.situations.map(([sentence]) => `In no run: “${sentence}”.`),
     ];
     return gaps.length > 0 || !this.hasClients || !expectsReplies ? gaps : this.operationGaps();

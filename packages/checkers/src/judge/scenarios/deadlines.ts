@@ -2,7 +2,7 @@
 import { type Meter, type Run, simulate } from "@lightcone/simulation";
 import { type AnyProtocol, surroundingsOf, withSurroundings } from "@lightcone/simulation/parts";
 import type { FullScenario } from "./options.ts";
-import { lastingUntil, type Trial } from "./trial.ts";
+import { lastingUntil, type Trial, withLateFaults } from "./trial.ts";
 
 /** A property with a later deadline stays undecided, unless it holds in time or `untilMs` reaches it. */
 const latestEndMs = 120_000;
@@ -12,13 +12,27 @@ export const withoutDeadlines = ({ eventually: _, ...protocol }: AnyProtocol): A
 export const isDeadline = ({ protocol }: Run, property: string): boolean =>
   Object.hasOwn(protocol.eventually ?? {}, property);
 
-/** Runs a trial, and makes it longer if a deadline needs that. */
+type PlayOptions = { readonly trace: boolean; readonly meter: Meter | undefined };
+export type Played = { readonly trial: Trial; readonly run: Run };
+
+/** Runs a trial, and makes it longer if a late fault or a deadline needs that. */
 export function playTrial(
+  protocol: AnyProtocol,
+  scenario: FullScenario,
+  planned: Trial,
+  options: PlayOptions,
+): Played {
+  const played = playToDeadlines(protocol, scenario, planned, options);
+  const later = withLateFaults(played.trial, played.run, scenario);
+  return later === null ? played : playTrial(protocol, scenario, later, options);
+}
+
+function playToDeadlines(
   given: AnyProtocol,
   { progress, untilMs }: FullScenario,
   planned: Trial,
-  { trace, meter }: { readonly trace: boolean; readonly meter: Meter | undefined },
-): { trial: Trial; run: Run } {
+  { trace, meter }: PlayOptions,
+): Played {
   const protocol = planned.lacksFetchLimit
     ? withSurroundings(given, { ...surroundingsOf(given), lacksFetchLimit: true })
     : given;

@@ -41,7 +41,7 @@ export type ServiceSetting<State> = {
   readonly crashAfterMessages?: boolean;
   /** The names of nodes, messages and timers that belong to the test. Clues about missing progress leave them out. */
   readonly supplied?: readonly string[];
-  /** When the faults end. Default: 3,000 with harsh faults, otherwise the end of the last fault. */
+  /** When the faults end. Default: 3,000 with harsh faults, otherwise the end of the last fault. One that waits for an event counts as at 3,000 or later. */
   readonly calmAtMs?: number;
   /**
    * After the faults, no client may wait this long for a success of any kind of operation that it invokes. Default
@@ -49,7 +49,10 @@ export type ServiceSetting<State> = {
    * the end of the faults, and with later delays of at most a twentieth of this time.
    */
   readonly recoverMs?: number;
-  /** Default: `calmAtMs` plus one and a half times `recoverMs`, or up to two minutes if an `eventually` property needs that. */
+  /**
+   * Default: `calmAtMs` plus one and a half times `recoverMs`, and at least `recoverMs` after the last request of a script.
+   * An `eventually` property can extend the run to two minutes.
+   */
   readonly untilMs?: number;
   /** False if clients may wait forever, for example because a majority stays down. No `eventually` property is judged then. */
   readonly progress?: boolean;

@@ -15,7 +15,7 @@ import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./p
 import { impurityIn } from "./purity.ts";
 import { smallest } from "./smallest.ts";
 import { addStallSeeds } from "./stall-schedule.ts";
-import { type Trial, trialOf, withAddedFaults } from "./trial.ts";
+import { type Trial, trialOf, withAddedFaults, withLateFaults } from "./trial.ts";
 
 /** Tries the seeds of a scenario until one fails. */
 export function runScenario(
@@ -138,7 +138,8 @@ function watched(
 function originOfScenario(protocol: AnyProtocol, rules: Rules): Origin {
   const later = { ...rules, meter: null };
   const find = (run: Run) => {
-    const usual = trialOf(rules.scenario, run.options.seed, player(protocol));
+    const planned = trialOf(rules.scenario, run.options.seed, player(protocol));
+    const usual = withLateFaults(planned, run, rules.scenario) ?? planned;
     const longer =
       run.options.untilMs > usual.options.until.timeMs ? withLongRecovery(usual, rules.scenario) : null;
     const trial = withAddedFaults(longer ?? usual, run);

@@ -12,8 +12,9 @@ import {
   type SystemModel,
   systemModel,
   uniform,
+  type Workload,
 } from "@lightcone/simulation";
-import { checkedOptions, nameNodes, type Rest } from "@lightcone/simulation/parts";
+import { checkedOptions, nameNodes, type Rest, scriptOf } from "@lightcone/simulation/parts";
 import { crashAfterMessage } from "./crash-after-messages.ts";
 import { hasStall, planStall } from "./long-stall.ts";
 import type { FullScenario, Variation } from "./options.ts";
@@ -27,6 +28,8 @@ export type Trial = {
   /** The faults that the scenario itself names. */
   readonly scripted: readonly Fault[];
   readonly calmAtMs: number;
+  /** The faults that wait for an event, if `calmAtMs` only assumes when they end. */
+  readonly untimed?: readonly Fault[];
   readonly recoverMs: number;
   /** The duration of its long stall, if it has one. */
   readonly stallMs?: number;
@@ -143,7 +146,9 @@ function varied(
   const isHarsh = kinds?.length !== 0;
   const gstMs = model.timing.kind === "partiallySynchronous" ? model.timing.gstMs : 0;
   const leastMs = isHarsh || scenario.crashAfterMessages ? usualCalmAtMs : 0;
-  const calmAtMs = ownCalmAtMs ?? scenario.calmAtMs ?? Math.max(leastMs, gstMs, ...scripted.map(endOf));
+  const givenCalmAtMs = ownCalmAtMs ?? scenario.calmAtMs;
+  const calmAtMs = givenCalmAtMs ?? Math.max(leastMs, gstMs, ...scripted.map(endOf));
+  const untimed = givenCalmAtMs === undefined ? scripted.filter((fault) => startOf(fault) === null) : [];
   if (isHarsh) checkTargets(targets, nodes);
   const harsh = isHarsh
     ? harshFaults({ seed, nodes, model, calmAtMs, kinds, targets })
@@ -151,7 +156,8 @@ function varied(
   const workload =
     changes.workload ?? (scenario.workload === undefined ? standardClients(scenario) : scenario.workload);
   if (changes.until) checkedOptions("The until of vary", changes.until, { timeMs: "any", events: "any" });
-  const timeMs = changes.until?.timeMs ?? scenario.untilMs ?? calmAtMs + 1.5 * recoverMs;
+  const usualEndMs = Math.max(calmAtMs + 1.5 * recoverMs, findLastRequestMs(workload) + recoverMs + 1);
+  const timeMs = changes.until?.timeMs ?? scenario.untilMs ?? usualEndMs;
   const events = changes.until?.events ?? Math.max(100_000, Math.ceil(10 * timeMs));
   const options: Trial["options"] = {
     ...changes,
@@ -165,7 +171,13 @@ function varied(
     until: { timeMs, events },
     onException: "stop",
   };
-  return { options, scripted, calmAtMs, recoverMs };
+  return { options, scripted, calmAtMs, untimed, recoverMs };
+}
+
+/** When the script of a workload sends its last request; 0 without a script. */
+export function findLastRequestMs(workload: Workload | null | undefined): number {
+  const script = workload ? scriptOf(workload) : null;
+  return script?.lines.reduce((lastMs, { atMs }) => Math.max(lastMs, atMs), 0) ?? 0;
 }
 
 export function checkTargets(targets: FullScenario["targets"], nodes: readonly string[]): void {
@@ -195,6 +207,18 @@ export function withCalmDelays(trial: Trial): Trial | null {
   return { ...trial, options: { ...options, model: { ...options.model, timing: { ...timing, calm } } } };
 }
 
+/** The same trial with a later recovery, if a fault of this run has ended later than assumed. Otherwise null. */
+export function withLateFaults(trial: Trial, run: Run, { untilMs }: FullScenario): Trial | null {
+  const untimed = new Set(trial.untimed?.map((fault) => JSON.stringify(fault)));
+  const ends = run.struckFaults
+    .filter(({ fault }) => untimed.has(JSON.stringify(fault)))
+    .map(({ fault, at }) => Math.ceil(at / 1000 + durationOf(fault!)));
+  const calmAtMs = Math.max(...ends);
+  if (calmAtMs <= trial.calmAtMs) return null;
+  const endMs = Math.max(trial.options.until.timeMs, untilMs ?? calmAtMs + 1.5 * trial.recoverMs);
+  return { ...lastingUntil(trial, endMs), calmAtMs };
+}
+
 /** The trial of a run to which a debugger may have added faults. The service gets its time to recover from them too. */
 export function withAddedFaults(trial: Trial, run: Run): Trial {
   const planned = new Set(trial.options.faults?.map((fault) => JSON.stringify(fault)));
@@ -206,6 +230,7 @@ export function withAddedFaults(trial: Trial, run: Run): Trial {
 
 const durationOf = (fault: Fault): number => ("forMs" in fault ? (fault.forMs ?? 0) : 0);
 
+const startOf = (fault: Fault): number | null => ("on" in fault && "atMs" in fault.on ? fault.on.atMs : null);
+
 /** A fault without a fixed time is expected within the usual period of faults. */
-const endOf = (fault: Fault): number =>
-  ("on" in fault && "atMs" in fault.on ? fault.on.atMs : usualCalmAtMs) + durationOf(fault);
+const endOf = (fault: Fault): number => (startOf(fault) ?? usualCalmAtMs) + durationOf(fault);

@@ -1,0 +1,48 @@
+/** A scenario must judge the requests and faults of its script, however late they come. */
+import { defineProtocol, drop, effects, scripted } from "@lightcone/simulation";
+import { expect, test } from "vitest";
+import { judgmentText, testService } from "../index.ts";
+
+const { reply, send } = effects();
+
+/** A counts requests, and tells B of each, but only once. */
+const counterWith = (properties) =>
+  defineProtocol({
+    name: "counter",
+    init: () => [{ count: 0 }],
+    onRequest: ({ count }, { id }) => [{ count: count + 1 }, reply(id, null), send("B", { type: "Add" })],
+    onMessage: { Add: ({ count }) => [{ count: count + 1 }] },
+    ...properties,
+  });
+
+function judge(protocol, timesMs, settings = {}) {
+  const workload = scripted(
+    timesMs.map((atMs) => ({ client: "Ann", atMs, at: "A", operation: { f: "add" } })),
+  );
+  const scenarios = { late: { workload, ...settings } };
+  return testService(protocol, { nodes: 2, specification: null, seeds: 0, scenarios });
+}
+
+const once = counterWith({
+  always: { "at most one": (nodes) => nodes.every(({ state }) => state.count <= 1) },
+});
+
+test.each([2_000, 3_100, 60_000])("a request at %i ms is sent", (atMs) => {
+  expect(judgmentText(judge(once, [10, atMs]))).toContain("“at most one” is violated");
+});
+
+test("a scenario whose end cuts off its script is untested", () => {
+  const judgment = judge(once, [10, 6_000], { untilMs: 5_000 });
+  expect(judgment.passes).toBe(false);
+  expect(judgmentText(judgment)).toContain("The runs end before the last request of the script");
+});
+
+const holds = ([a, b]) => a.state.count === b.state.count;
+const agreeing = counterWith({ eventually: { "the counts agree": { withinMs: 1_000, holds } } });
+
+test("the time of an eventually property begins after a fault that strikes late", () => {
+  const timesMs = [10, 4_000, 4_500];
+  expect(judge(agreeing, timesMs).passes).toBe(true);
+  const text = judgmentText(judge(agreeing, timesMs, { faults: [drop("A", "B", { nth: 2 })] }));
+  expect(text).toContain("“the counts agree” is never true between 4");
+});
