@@ -76,12 +76,12 @@ test.describe("the search", () => {
     await field.fill("how do I overlay two runs");
     const chosen = (await options.first().getAttribute("href"))!;
     await dialog.getByRole("button", { name: "Try again" }).press("Enter");
-    await expect(options.nth(1)).toHaveAccessibleName(/^Overlay two runs/);
+    await expect(options.nth(1)).toHaveAccessibleName(/^Explore a run on the page .*overlays two runs/);
     await expect(options.first()).toHaveAttribute("href", chosen);
 
     await field.fill("overlay runs");
     await field.press("Enter");
-    await expect(page).toHaveURL(/\/docs\/debugging\/#overlay-two-runs/);
+    await expect(page).toHaveURL(/\/docs\/debugging\/#explore-a-run-on-the-page/);
     await button.click();
     await field.fill("message");
     await expect(dialog.getByRole("status")).toHaveText(/results/);
