@@ -3,6 +3,7 @@ import type { Locator, Page } from "@playwright/test";
 import { expect, expectTimeoutMs } from "../src/expect.ts";
 import type { Frame } from "./gif.ts";
 import { type Box, boxOf } from "./screenshot.ts";
+import { readCode, selectCode } from "../src/light-editor.ts";
 
 type Point = { readonly x: number; readonly y: number };
 
@@ -83,13 +84,10 @@ export class Camera {
 
   /** Selects some text in a field, and types over it. */
   async retype(field: Locator, before: string, after: string): Promise<void> {
-    const start = (await field.inputValue()).indexOf(before);
+    const start = (await readCode(field)).indexOf(before);
     if (start < 0) throw new Error(`The code lacks ${before}. Has the lesson changed?`);
     await field.focus();
-    await field.evaluate(
-      (element: HTMLTextAreaElement, range) => element.setSelectionRange(range.start, range.end),
-      { start, end: start + before.length },
-    );
+    await selectCode(field, start, start + before.length);
     await this.hold(600);
     for (let typed = 0; typed < after.length; typed += charactersPerFrame) {
       await this.page.keyboard.insertText(after.slice(typed, typed + charactersPerFrame));

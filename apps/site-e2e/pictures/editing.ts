@@ -1,4 +1,5 @@
 import { type Cell, expect } from "../src/course.ts";
+import { readCode } from "../src/light-editor.ts";
 
 export type Edit = { readonly before: string; readonly after: string };
 
@@ -6,7 +7,7 @@ export type Edit = { readonly before: string; readonly after: string };
 export async function applyEdit(cell: Cell, { before, after }: Edit): Promise<void> {
   await cell.edit();
   const editor = cell.locator.locator(".lc-light-input");
-  const code = await editor.inputValue();
+  const code = await readCode(editor);
   expect(code).toContain(before);
   await editor.fill(code.replace(before, after));
 }

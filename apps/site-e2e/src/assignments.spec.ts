@@ -112,7 +112,7 @@ test("a student hands in unfinished work, and `grade` gives the points that the 
   await expect(total).toHaveText("2 of 20 points");
   await work.open("labs/set/");
   await work.page
-    .locator(".lc-editor textarea")
+    .locator(".lc-light-input")
     .fill(read("labs/set/solution.ts").replace("[saved]", "[{ values: [] }]"));
   await expect(rows.nth(2)).toContainText("Stage 2 fails.");
   await work.page.close();

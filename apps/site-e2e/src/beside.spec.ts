@@ -4,6 +4,7 @@ import { barriersInBothPalettes } from "./barriers.ts";
 import { type Cell, expect, test } from "./course.ts";
 import { addCode, button } from "./notebook/notebook.ts";
 import { devices } from "./touch/device.ts";
+import { readCode } from "./light-editor.ts";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -16,7 +17,7 @@ async function expectInView(...parts: readonly Locator[]): Promise<void> {
 /** With one copy, only a comment is new. */
 async function changeCode(cell: Cell, copies = 2): Promise<void> {
   const editor = cell.locator.locator(".lc-light-input");
-  await editor.fill(`// mine\n${await editor.inputValue()}`.replace("number = 1", `number = ${copies}`));
+  await editor.fill(`// mine\n${await readCode(editor)}`.replace("number = 1", `number = ${copies}`));
 }
 
 test.describe("with the light editor", () => {

@@ -1,6 +1,7 @@
 /** Async code catches the errors of names that a cell lacks. */
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test } from "./course.ts";
+import { expectCode } from "./light-editor.ts";
 import { addCode, button } from "./notebook/notebook.ts";
 import { Scene } from "./scene.ts";
 
@@ -41,7 +42,7 @@ test("a note names what a catch hides, in a run, after a move and in a check @qu
   await expect(lines).toHaveText([/Buffer/, /^Line 3 of .*: Response\.jsn is not a function here\.$/]);
   expect(await barriersInBothPalettes(page)).toEqual([]);
   await lines.last().getByRole("link").click();
-  await expect(page.locator(".lc-light-input:focus")).toHaveValue(get);
+  await expectCode(page.locator(".lc-light-input:focus"), get);
 
   await course.open();
   const exercise = page.locator("#exercise-tight-timeout");

@@ -132,7 +132,7 @@ test("work follows a changed course, and stays apart from that of another course
       await solve("grow", "const grow = (n) => n * n;");
       await course.open(`${host}a/labs/set/`);
       const solution = await readFile(join(lab, "solution.ts"), "utf8");
-      await page.locator(".lc-editor textarea").fill(solution.replace("[saved]", "[{ values: [] }]"));
+      await page.locator(".lc-light-input").fill(solution.replace("[saved]", "[{ values: [] }]"));
       await page.getByRole("button", { name: /^Check/ }).click();
       await expect.poll(() => savedMarks(page)).toContain("requests");
     });

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { expect, test, type Course } from "./course.ts";
 import { release } from "./release.ts";
+import { expectCode } from "./light-editor.ts";
 
 const folder = fileURLToPath(new URL("../course", import.meta.url));
 const command = fileURLToPath(new URL("../../cli/bin/lightcone.mjs", import.meta.url));
@@ -124,7 +125,7 @@ test("a link asks for help with the reader's code, and the guide is under the ba
   await exercise.cell.write("// The code of a friend");
   await page.goto(link);
   await exercise.button("Use the work from the link").click();
-  await expect(exercise.locator.locator(".lc-light-input")).toHaveValue("// Why not?");
+  await expectCode(exercise.locator.locator(".lc-light-input"), "// Why not?");
 });
 
 test("a wrong election shows the order of events that breaks it, and does not affect later cells", async ({

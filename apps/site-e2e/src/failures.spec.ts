@@ -5,6 +5,7 @@ import { barriersInBothPalettes } from "./barriers.ts";
 import { type Course, expect, test } from "./course.ts";
 import { failDrawing } from "./fail-drawing.ts";
 import { savedEdits } from "./saved-work.ts";
+import { expectCode } from "./light-editor.ts";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
@@ -77,7 +78,7 @@ test.describe("with the light editor", () => {
     await failDrawing(cell.locator);
     await expect(cell.locator).toBeFocused();
     await cell.button("Try again").click();
-    await expect(cell.locator.locator("textarea")).toHaveValue("6 * 7");
+    await expectCode(cell.locator.locator(".lc-light-input"), "6 * 7");
     await failDrawing(page.locator("[data-output-of=timeouts]"));
     await expect(cell.button("Try again")).toBeVisible();
     await cell.run();
@@ -127,7 +128,7 @@ test.describe("with the light editor", () => {
     await failAndRetry(page, ".lc-lab-tools > div", ".lc-editor");
     await failAndRetry(page, ".lc-editor", ".lc-run");
     await failAndRetry(page, ".lc-lab", ".lc-trouble");
-    await expect(page.locator(".lc-editor textarea")).toHaveValue(receipt.answer);
+    await expectCode(page.locator(".lc-light-input"), receipt.answer);
 
     await course.open("lessons/opponent/");
     await expect(button(page, "Search")).toBeEnabled();
@@ -148,9 +149,9 @@ test.describe("with the light editor", () => {
 
     await course.open("notebook/");
     await button(page, "Add code").click();
-    await page.locator(".lc-editor textarea").fill("6 * 7");
+    await page.locator(".lc-light-input").fill("6 * 7");
     await failAndRetry(page, ".lc-cell", ".lc-add-bar");
-    await expect(page.locator(".lc-editor textarea")).toHaveValue("6 * 7");
+    await expectCode(page.locator(".lc-light-input"), "6 * 7");
     expectOnlyOurErrors(course);
   });
 

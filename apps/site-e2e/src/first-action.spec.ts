@@ -86,7 +86,7 @@ test("Edit opens the editor with the focus", async ({ course, page }) => {
   const arrive = await openSlowly(course);
   await course.cell("gst").button("Edit").click();
   arrive();
-  await expect(course.cell("gst").locator.locator("textarea")).toBeFocused();
+  await expect(course.cell("gst").locator.locator(".lc-light-input")).toBeFocused();
   await page.keyboard.type("// mine");
   await expect(course.cell("gst").status).toHaveText("edited");
 });

@@ -3,6 +3,7 @@ import type { Locator, Page } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test } from "./course.ts";
 import { holdBack } from "./hold-back.ts";
+import { expectCode } from "./light-editor.ts";
 
 const holdBackMonaco = (page: Page) => holdBack(page, "MonacoEnvironment");
 
@@ -54,7 +55,7 @@ test("the keys right after Edit are kept, with their selection and their undo hi
   await page.keyboard.press("Tab");
   await page.keyboard.type("23");
   await page.keyboard.press("Shift+ArrowLeft");
-  await expect(lightIn(cell.locator)).toHaveValue("10 +  23");
+  await expectCode(lightIn(cell.locator), "10 +  23");
 
   monaco.release();
   await expect(monacoIn(cell.locator)).toBeVisible();
@@ -82,7 +83,7 @@ test("nothing moves when Monaco arrives in a long cell, and Redo still works", a
   await page.keyboard.press("Home");
   await page.keyboard.insertText("undone");
   await page.keyboard.press("ControlOrMeta+Z");
-  await expect(lightIn(cell.locator)).toHaveValue(longCode);
+  await expectCode(lightIn(cell.locator), longCode);
   expect(await barriersInBothPalettes(page, "#cell-timeouts")).toEqual([]);
   const line = await placeOf(lineWith(cell.locator, "line_80_"));
   const button = await cell.button("Run").boundingBox();
@@ -133,7 +134,7 @@ test("a workbench gets the keys that were typed while it loaded, and shares them
   await page.keyboard.press("Enter");
   release();
   const workbench = page.getByRole("dialog");
-  await expect(lightIn(workbench)).toHaveValue("// re\n1;");
+  await expectCode(lightIn(workbench), "// re\n1;");
 
   monaco.release();
   await expect(monacoIn(workbench)).toBeVisible();

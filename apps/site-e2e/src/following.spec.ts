@@ -1,6 +1,7 @@
 /** A reader edits a cell, and the figures that use it follow. */
 import { barriersInBothPalettes } from "./barriers.ts";
 import { type Cell, expect, test } from "./course.ts";
+import { readCode } from "./light-editor.ts";
 
 test.use({ isLight: true });
 
@@ -10,7 +11,7 @@ const noteOf = ({ locator }: Cell) => locator.locator(".lc-origin");
 async function runEdit(cell: Cell, before: string, after: string, status?: RegExp): Promise<void> {
   await cell.edit();
   const editor = cell.locator.locator(".lc-light-input");
-  await editor.fill((await editor.inputValue()).replace(before, after));
+  await editor.fill((await readCode(editor)).replace(before, after));
   await cell.run(status);
 }
 

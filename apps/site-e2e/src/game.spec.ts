@@ -1,6 +1,7 @@
 /** A reader plays a game badly: too fast, too early, too often, and with a broken edit. */
 import { expect, test } from "./course.ts";
 import type { Scene } from "./scene.ts";
+import { readCode } from "./light-editor.ts";
 
 test.use({ isLight: true, reducedMotion: "no-preference" });
 
@@ -53,7 +54,7 @@ test("an edit's exception appears with its line and prints, and the model still 
   await game.button("Code").click();
   await cell.button("Edit").click();
   const editor = cell.locator.locator(".lc-light-input");
-  const source = (await editor.inputValue())
+  const source = (await readCode(editor))
     .replace("reply(id, value)", 'reply(id, console.log("asked") ?? value.size)')
     .replace("model: network(10)", "model: systemModel({ timing: synchronous({ deltaMs: 10 }) })")
     .replace("effects, simulate", "effects, simulate, synchronous, systemModel");

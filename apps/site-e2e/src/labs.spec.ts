@@ -6,6 +6,7 @@ import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, saveData, test } from "./course.ts";
 import { button, choose, downloaded } from "./notebook/notebook.ts";
 import { goOffline, onlyRead, test as offlineTest } from "./offline/reader.ts";
+import { expectCode } from "./light-editor.ts";
 
 const cwd = join(import.meta.dirname, "../course");
 const solution = readFileSync(join(cwd, "content/labs/set/solution.ts"), "utf8");
@@ -23,7 +24,7 @@ const lightcone = (...args: readonly string[]) =>
     execFile("node", ["../../cli/bin/lightcone.mjs", ...args], { cwd }, (_, printed) => resolve(printed));
   });
 
-const editorOf = (page: Page) => page.locator(".lc-editor textarea");
+const editorOf = (page: Page) => page.locator(".lc-light-input");
 
 async function check(page: Page, verdict: string) {
   await button(page, /^Check/).click();
@@ -80,7 +81,7 @@ test("a student passes one stage, fails the next as in the terminal, and hands i
   }
   await page.getByRole("link", { name: "Continue with “Lab: A durable set”" }).click();
   await expect(page.getByLabel("Stage", { exact: true })).toHaveValue("restarts");
-  await expect(editorOf(page)).toHaveValue("unfinished(");
+  await expectCode(editorOf(page), "unfinished(");
 
   await editorOf(page).fill(`Array.prototype.last = 1;\n${solution}`);
   await check(page, "Stage 2 fails.");
@@ -99,11 +100,11 @@ test("a reference version and a file replace no work, in any tab", async ({ cour
   await expect(page.locator(".lc-pane-foot .lc-status:visible")).toHaveText("Saved");
   await button(page, "Stuck?").click();
   await button(page, "Use: The reference solution of stage 1").click();
-  await expect(editorOf(other)).toHaveValue(/onRequest/);
+  await expectCode(editorOf(other), /onRequest/);
 
   const buffer = Buffer.from(`\uFEFF${solution.replaceAll("\n", "\r\n")}`, "utf16le");
   await page.locator("input[name=code]").setInputFiles({ name: "mine.ts", mimeType: "text/plain", buffer });
-  await expect(editorOf(other)).toHaveValue(solution);
+  await expectCode(editorOf(other), solution);
   await check(other, "All stages pass. The lab is complete.");
   await expect(page.locator(".lc-lab-tools")).toContainText("2 of 2 passed");
   await page.keyboard.press("Escape");

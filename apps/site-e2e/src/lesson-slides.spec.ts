@@ -105,7 +105,7 @@ for (const { slug, folder } of lessons)
       expect.soft(await exercise.locator(".lc-scene-player").evaluate(clippedLabels)).toEqual([]);
 
       await page.keyboard.press("e");
-      await exercise.locator("textarea").fill(fileOf("solution.ts"));
+      await exercise.locator(".lc-light-input").fill(fileOf("solution.ts"));
       await exercise.locator(".lc-run").click();
       await expect(exercise.locator(".lc-verdict-line.lc-passed")).toBeInViewport();
       await expectToFit(page, "after a pass");

@@ -141,7 +141,7 @@ async function takeTwoStages(course: Course): Promise<void> {
   const { page } = course;
   await open(course, "labs/shop/");
   const lab = page.getByRole("main");
-  const editor = lab.locator(".lc-editor textarea");
+  const editor = lab.locator(".lc-light-input");
   const pass = (number: number, folder: string) =>
     test.step(`pass stage ${number}`, async () => {
       await awaitShown(lab, lab.locator(".lc-lab-scene [data-step]"));

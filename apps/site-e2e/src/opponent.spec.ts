@@ -5,6 +5,7 @@ import { type Cell, type Course, expect, test } from "./course.ts";
 import { choose } from "./notebook/notebook.ts";
 import { savedEdits, savedSections } from "./saved-work.ts";
 import type { Scene } from "./scene.ts";
+import { readCode } from "./light-editor.ts";
 
 test.use({ isLight: true });
 
@@ -23,7 +24,7 @@ const movesOf = ({ locator }: Scene) => locator.locator(".lc-shown-moves > li");
 async function edit(cell: Cell, before: string, after: string): Promise<void> {
   await cell.edit();
   const editor = cell.locator.locator(".lc-light-input");
-  await editor.fill((await editor.inputValue()).replace(before, after));
+  await editor.fill((await readCode(editor)).replace(before, after));
 }
 
 /** After a win, the cell's one button is Check. */

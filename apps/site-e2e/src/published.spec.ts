@@ -9,6 +9,7 @@ import { expect, test as base } from "./course.ts";
 import { withPlainHost } from "./plain-host.ts";
 import { lessons } from "./real-course.ts";
 import type { Site } from "./sites.ts";
+import { readCode } from "./light-editor.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -70,7 +71,7 @@ test("a reader plays, edits and answers on a plain host", async ({ course, page,
     const { scene } = cell;
     await cell.button("Edit").click();
     const editor = cell.locator.locator(".lc-light-input");
-    const source = await editor.inputValue();
+    const source = await readCode(editor);
     await editor.fill(source.replace("return server.address", 'throw new Error("not sure")'));
     await cell.run();
     await expect(scene.button("Start again")).toBeHidden();

@@ -6,6 +6,7 @@ import { readFile } from "node:fs/promises";
 import type { BrowserContext, Page } from "@playwright/test";
 import { expect, test } from "./course.ts";
 import { savedEdits } from "./saved-work.ts";
+import { expectCode } from "./light-editor.ts";
 
 // Phones get the light editor, which accepts a text immediately.
 test.use({ hasTouch: true, isMobile: true });
@@ -15,7 +16,7 @@ const mine = '"my own words";';
 /** The actions of a reader in a tab with the lesson. */
 function tabOf(page: Page) {
   const cell = page.locator("#cell-gst");
-  const editor = cell.locator("textarea");
+  const editor = cell.locator(".lc-light-input");
   return {
     page,
     cell,
@@ -27,7 +28,7 @@ function tabOf(page: Page) {
     },
     /** The page shows the text, in the editor or as code. */
     async shows(source: string) {
-      if ((await editor.count()) > 0) await expect(editor).toHaveValue(source);
+      if ((await editor.count()) > 0) await expectCode(editor, source);
       else await expect(cell.locator(".lc-code")).toContainText(source);
     },
     /** The text is in the database. */

@@ -5,6 +5,7 @@ import { type Course, expect, test } from "./course.ts";
 import { arrowTo, button, press, tabTo } from "./notebook/notebook.ts";
 import type { Scene } from "./scene.ts";
 import { awkwardControls, devices, isInReach } from "./touch/device.ts";
+import { readCode } from "./light-editor.ts";
 
 test.use({ isLight: true });
 
@@ -317,7 +318,7 @@ test("a goal is won, and the simulator still decides it after an edit of the pro
 
   await game.button("Code").click();
   await cell.button("Edit").click();
-  const original = await cell.locator.locator(".lc-light-input").inputValue();
+  const original = await readCode(cell.locator.locator(".lc-light-input"));
   const runWith = async (old: string, text: string) => {
     await cell.locator.locator(".lc-light-input").fill(original.replace(old, text));
     await cell.run();

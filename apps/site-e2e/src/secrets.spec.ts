@@ -44,7 +44,7 @@ test("a site has no secret, and its withheld outputs appear with the reader's an
   const course = new Course(page, served.url);
   await course.open("labs/echo/#stage-two");
   await expect(page.getByText("to see its scene with your own code")).toBeVisible();
-  await page.locator(".lc-editor textarea").fill(labAnswer('"mine"', "state.count++;"));
+  await page.locator(".lc-light-input").fill(labAnswer('"mine"', "state.count++;"));
   await page
     .getByRole("button", { name: /^Check/ })
     .first()

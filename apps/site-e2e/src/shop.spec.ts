@@ -17,7 +17,7 @@ test("a student watches a ticket, charges twice, and then sees the repaired run"
   page,
 }) => {
   async function check(code: string, verdict: string) {
-    await page.locator(".lc-editor textarea").fill(code);
+    await page.locator(".lc-light-input").fill(code);
     await button(page, /^Check/).click();
     await expect(page.locator(".lc-lab-status > p")).toHaveText(verdict);
   }

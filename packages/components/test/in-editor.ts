@@ -1,4 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
+import { readCode } from "./read-code.ts";
 
 /** A browser configuration for each kind of editor. */
 export const readers = {
@@ -27,7 +28,7 @@ export function inEditor(page: Page, id: string) {
     },
     /** The text in the editor. */
     async text() {
-      if ((await isLight()) > 0) return root.locator("textarea").inputValue();
+      if ((await isLight()) > 0) return readCode(root.locator(".lc-light-input"));
       // One step in the page, because Monaco may remove a line at any time.
       return root.locator(".view-line").evaluateAll((lines) =>
         lines

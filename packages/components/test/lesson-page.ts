@@ -1,4 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
+import { readCode } from "./read-code.ts";
 
 /** The actions of a reader on a lesson's page. */
 export function onPage(page: Page) {
@@ -11,13 +12,13 @@ export function onPage(page: Page) {
       button,
       /** The code of the cell, with or without an editor. */
       async code() {
-        const area = root.locator("textarea");
-        return (await area.count()) > 0 ? area.inputValue() : ((await text().textContent()) ?? "");
+        const area = root.locator(".lc-light-input");
+        return (await area.count()) > 0 ? readCode(area) : ((await text().textContent()) ?? "");
       },
       /** Opens the editor if necessary and replaces the text as if typed. */
       async write(source: string) {
-        if ((await root.locator("textarea").count()) === 0) await button("Edit").click();
-        await root.locator("textarea").fill(source);
+        if ((await root.locator(".lc-light-input").count()) === 0) await button("Edit").click();
+        await root.locator(".lc-light-input").fill(source);
       },
       /** Selects an item of the cell's menu. */
       async choose(item: string) {

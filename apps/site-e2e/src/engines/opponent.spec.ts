@@ -1,4 +1,5 @@
 /** A worker that has already run cells evaluates the opponent's code. */
+import type { Drawn } from "../light-editor.ts";
 import { test } from "./fixtures.ts";
 
 test("the opponent defeats an edit", async ({ tab }) => {
@@ -8,7 +9,7 @@ test("the opponent defeats an edit", async ({ tab }) => {
   await tab.press("courier", "Edit");
   await tab.count(editor).toBe(1);
   const source = await tab.driver.evaluate(
-    (editor) => document.querySelector<HTMLTextAreaElement>(editor)!.value,
+    (editor) => document.querySelector<Drawn>(editor)!.cmTile.root.view.state.doc.toString(),
     editor,
   );
   await tab.paste(editor, source.replace("number = 1", "number = 2"));

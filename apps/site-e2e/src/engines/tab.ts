@@ -1,5 +1,6 @@
 import type { Driver, Point } from "@lightcone/config/engines";
 import { expect } from "@playwright/test";
+import type { Drawn } from "../light-editor.ts";
 
 /** The first visible element that matches a CSS selector and, if there is a text, whose own text begins with it. */
 export type Target = string | readonly [selector: string, text: string];
@@ -122,10 +123,13 @@ export class Tab {
     await this.count(editor).toBe(1);
     await this.driver.evaluate(
       (editor, source) => {
-        const area = document.querySelector<HTMLTextAreaElement>(editor)!;
+        const area = document.querySelector<Drawn>(editor)!;
         area.focus();
-        area.value = source;
-        area.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));
+        const { view } = area.cmTile.root;
+        view.dispatch({
+          changes: { from: 0, to: view.state.doc.length, insert: source },
+          userEvent: "input.paste",
+        });
       },
       editor,
       source,

@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import { expect } from "../course.ts";
 import { savedEdits } from "../saved-work.ts";
 import { timeLimitReached, type Hostile } from "./hostile.ts";
+import { expectCode } from "../light-editor.ts";
 
 /** The hostile cell, and a cell that the reader edits. */
 const hostileId = "gst";
@@ -43,7 +44,7 @@ declare global {
 /** The actions and checks for a lesson with a hostile cell. Its cells open in the light editor. */
 export function playOn(page: Page, canary: string) {
   const cell = (id: string) => page.locator(`#cell-${id}`);
-  const editor = (id: string) => cell(id).locator("textarea");
+  const editor = (id: string) => cell(id).locator(".lc-light-input");
   const run = (id: string) => editor(id).press("ControlOrMeta+Enter");
   const sourceOf = ({ source }: Hostile) => source.replaceAll("CANARY", canary);
 
@@ -83,7 +84,7 @@ export function playOn(page: Page, canary: string) {
     },
     /** The reader's edits are in the database and on the page. */
     async keepsWork(hostile: Hostile, note: string) {
-      await expect(editor(otherId)).toHaveValue(`"${note}";`);
+      await expectCode(editor(otherId), `"${note}";`);
       const kept = async () => (await savedEdits(page)).map(({ source }) => source);
       await expect.poll(kept).toEqual(expect.arrayContaining([sourceOf(hostile), `"${note}";`]));
     },

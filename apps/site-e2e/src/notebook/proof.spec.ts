@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test, withoutServiceWorkers } from "../course.ts";
 import { arrowTo, button, downloaded, press, tabTo } from "./notebook.ts";
 import * as ring from "./token-ring.ts";
+import { expectCode } from "../light-editor.ts";
 
 test.use({ isLight: true });
 
@@ -63,7 +64,7 @@ for (const width of [390, 1280])
     await press(scene.button("More tools"));
     await expect(scene.changes).toContainText("every node gets a turn");
     await press(scene.button("Turn into code"));
-    await expect(cell.locator.locator(".lc-light-input")).toHaveValue(/drop\("A", "B"/);
+    await expectCode(cell.locator.locator(".lc-light-input"), /drop\("A", "B"/);
     await press(cell.button("Run"));
     await expect(cell.status).toHaveText("up to date");
     await expect(fingerprint).not.toHaveText(calm!);

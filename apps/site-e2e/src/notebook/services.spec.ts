@@ -1,4 +1,5 @@
 import { expect, test } from "../course.ts";
+import { expectCode } from "../light-editor.ts";
 import { Scene } from "../scene.ts";
 import { addCode, button } from "./notebook.ts";
 
@@ -36,5 +37,5 @@ test("a service is a scene that takes a fault, and an event leads to its await",
   await scene.button("Next").click();
   await scene.inspect();
   await scene.button(/^Show the await in line 2$/).click();
-  await expect(course.page.locator(".lc-light-input:focus")).toHaveValue(get);
+  await expectCode(course.page.locator(".lc-light-input:focus"), get);
 });

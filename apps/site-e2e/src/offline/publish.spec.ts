@@ -81,7 +81,7 @@ test.describe("without service workers", () => {
     await host.publish(oldText, newText);
 
     await cell.locator
-      .locator("textarea")
+      .locator(".lc-light-input")
       .fill('import { raft } from "lightcone/protocols/raft"; typeof raft;');
     await cell.run(/^not run yet/);
     await expect(cell.locator).toContainText("reload the page: the course may have a new version");

@@ -64,9 +64,9 @@ export const awkwardControls = (page: Page): Promise<string[]> =>
       // Inputs may cover only a quarter of the screen, so their Reset has the smallest size that WCAG allows.
       return Math.min(width, height) < (each.matches(".lc-input-reset") ? 24 : 40);
     });
-    const zooming = shown("textarea, select, input:not([type=range], [type=checkbox], [type=radio])").filter(
-      (each) => parseFloat(getComputedStyle(each).fontSize) < 16,
-    );
+    const zooming = shown(
+      "textarea, [contenteditable], select, input:not([type=range], [type=checkbox], [type=radio])",
+    ).filter((each) => parseFloat(getComputedStyle(each).fontSize) < 16);
     return [
       ...small.map((each) => `small: ${named(each)}`),
       ...zooming.map((each) => `zooms: ${named(each)}`),

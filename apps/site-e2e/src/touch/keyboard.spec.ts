@@ -1,5 +1,6 @@
 import { expect, test } from "../course.ts";
 import { awkwardControls, devices, isInReach, showKeyboard } from "./device.ts";
+import { selectCode } from "../light-editor.ts";
 
 const longCode = Array.from({ length: 70 }, (_, line) => `const n${line} = ${line};`).join("\n");
 
@@ -19,11 +20,8 @@ for (const [name, device] of Object.entries(devices))
       expect(await awkwardControls(page)).toEqual([]);
 
       // The caret is in the middle of the code, on the lowest line that is visible without a keyboard.
-      const line = cell.locator.locator(".lc-light-copy .lc-token-literal").getByText("35", { exact: true });
-      await editor.evaluate((area: HTMLTextAreaElement) => {
-        const end = area.value.indexOf("\nconst n36");
-        area.setSelectionRange(end, end);
-      });
+      const line = cell.locator.locator(".lc-light .lc-token-literal").getByText("35", { exact: true });
+      await selectCode(editor, longCode.indexOf("\nconst n36"));
       await line.evaluate((each) => scrollBy(0, each.getBoundingClientRect().bottom - innerHeight + 70));
       const isAboveBar = async (element: typeof line) => {
         const box = await element.boundingBox();

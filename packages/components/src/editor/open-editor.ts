@@ -55,7 +55,13 @@ function mountMonaco(
 function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatus): Editor {
   const { cell, project } = options;
   const { histories, prepare } = waitFor(project);
-  const light = lightEditor.mount(element, options);
+  const light = lightEditor.mount(element, {
+    ...options,
+    onChange(source, inputType) {
+      record(source, inputType);
+      options.onChange(source, inputType);
+    },
+  });
   const waiting = new AbortController();
   let editor: Editor = light;
   let marks: readonly Mark[] = [];
@@ -68,9 +74,15 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
     histories.set(cell, withInput(histories.get(cell) ?? { texts: [text], at: 0 }, next, inputType));
     text = next;
   };
-  const onInput = (event: Event) =>
-    record((event.target as HTMLTextAreaElement).value, (event as InputEvent).inputType);
-  element.addEventListener("input", onInput, { signal: waiting.signal, capture: true });
+
+  /** Makes Tab indent, as in Monaco. Otherwise it would move the focus, and the next keys would trigger the page's shortcuts. */
+  function indentWithTab(event: KeyboardEvent) {
+    if (event.key !== "Tab" || event.shiftKey || event.isComposing) return;
+    const { anchor, caret } = light.view();
+    if (anchor !== caret) return;
+    event.preventDefault();
+    light.type("  ");
+  }
 
   function showLoading() {
     element.addEventListener("keydown", indentWithTab, { signal: waiting.signal });
@@ -150,13 +162,6 @@ function withoutFocusIn<Mounted>(element: HTMLElement, mount: () => Mounted): Mo
     focused.focus({ preventScroll: true }); // the light editor stays
     throw cause;
   }
-}
-
-/** Makes Tab indent, as in Monaco. Otherwise it would move the focus, and the next keys would trigger the page's shortcuts. */
-function indentWithTab(event: KeyboardEvent): void {
-  const { selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
-  if (event.key !== "Tab" || event.shiftKey || event.isComposing || selectionStart !== selectionEnd) return;
-  if (document.execCommand("insertText", false, "  ")) event.preventDefault();
 }
 
 /** The editors of a project wait together, because a cell and its workbench share one text and one history. */

@@ -5,7 +5,11 @@ import { tokenize } from "@lightcone/cells/patterns";
  * The number of spaces before the cursor that an input should replace. An editor selects them just before the input,
  * so the brace and its move are one step to undo.
  */
-export function spacesReplacedBy({ inputType, data }: InputEvent, text: string, cursor: number): number {
+export function spacesReplacedBy(
+  { inputType, data }: Pick<InputEvent, "inputType" | "data">,
+  text: string,
+  cursor: number,
+): number {
   if (inputType !== "insertText" || data !== "}") return 0;
   const before = text.slice(0, cursor);
   const line = lastLineOf(before);

@@ -1,6 +1,6 @@
 import type { StepMark } from "../ui/editor.ts";
 
-/** Marks a step in a listing or in the light editor, which have an element for each line. Returns a function that ends this. */
+/** Marks a step in a listing, which has an element for each line. Returns a function that ends this. */
 export function drawStepBand(lines: Iterable<Element>, { line, lastLine, label }: StepMark): () => void {
   const marked = [...lines].slice(line - 1, lastLine);
   const roomy = marked.find((each) => fitsLabel(roomAfter(each), label));

@@ -1,4 +1,4 @@
-/** A copy of a text area's undo history, which browsers do not reveal. */
+/** The undo history of the light editor, in the form in which Monaco adopts it. */
 export type UndoHistory = {
   /** The text after each step, oldest first. */
   readonly texts: readonly string[];

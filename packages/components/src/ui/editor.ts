@@ -77,7 +77,7 @@ export type EditorOptions = {
   /** Whether the editor has the height of its element, and not that of its text. */
   readonly fillsPane?: boolean;
   /** Only the light editor calls this. Monaco can change several cells at once, and so calls `project.edit`. */
-  onChange(source: string): void;
+  onChange(source: string, inputType: string): void;
   /** The cursor or the selection has reached the folded lines, which must now be shown. */
   onEnterFold?(): void;
   onBlur(): void;

@@ -2,6 +2,7 @@
  * Keeps an editor usable under an on-screen keyboard. Phones do not shrink the page for a keyboard. They shrink only the
  * visual viewport, and the style sheet cannot see that.
  */
+import type { EditorView } from "@codemirror/view";
 
 /** A smaller loss of height comes from a browser's toolbar, not from a keyboard (CSS pixels). */
 const leastKeyboardHeight = 100;
@@ -13,9 +14,9 @@ export const isKeyboardOpen = (view: VisualViewport): boolean =>
   view.height * view.scale < innerHeight - leastKeyboardHeight;
 
 /** Scrolls to the caret when the keyboard makes the editor's pane smaller. Returns a function that ends this. */
-export function keepCaretInPane(area: HTMLTextAreaElement, copy: HTMLElement, pane: HTMLElement): () => void {
+export function keepCaretInPane(editor: EditorView, pane: HTMLElement): () => void {
   const observer = new ResizeObserver(() => {
-    const caret = document.activeElement === area ? placeOfLetter(copy, area.selectionStart) : null;
+    const caret = editor.hasFocus ? editor.coordsAtPos(editor.state.selection.main.head) : null;
     if (caret !== null)
       pane.scrollTop += Math.max(0, caret.bottom + gap - pane.getBoundingClientRect().bottom);
   });
@@ -23,11 +24,9 @@ export function keepCaretInPane(area: HTMLTextAreaElement, copy: HTMLElement, pa
   return () => observer.disconnect();
 }
 
-/**
- * Holds the cell's bar above the keyboard, and the caret above the bar. `copy` has the same text and layout as `area`.
- * Returns a function that ends this.
- */
-export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement): () => void {
+/** Holds the cell's bar above the keyboard, and the caret above the bar. Returns a function that ends this. */
+export function keepAboveKeyboard(editor: EditorView): () => void {
+  const area = editor.contentDOM;
   const code = area.closest<HTMLElement>(".lc-code");
   const program = code?.parentElement;
   const view = visualViewport;
@@ -45,9 +44,10 @@ export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement):
   };
 
   const revealCaret = () => {
-    if (document.activeElement !== area || area.selectionStart !== area.selectionEnd) return;
+    const { empty, head } = editor.state.selection.main;
+    if (!editor.hasFocus || !empty) return;
     if (!isKeyboardOpen(view) && !isBarFloating()) return; // the browser does this itself
-    const caret = placeOfLetter(copy, area.selectionStart);
+    const caret = editor.coordsAtPos(head);
     if (caret === null) return;
     const below = caret.bottom + gap - (view.offsetTop + view.height - bar().offsetHeight);
     const above = caret.top - gap - view.offsetTop;
@@ -77,20 +77,4 @@ export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement):
     delete program.dataset["floatingBar"];
     document.documentElement.removeAttribute("data-keyboard");
   };
-}
-
-/** The rectangle of the character with this index in an element's text; null if the text is shorter. */
-export function placeOfLetter(element: HTMLElement, index: number): DOMRect | null {
-  const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
-  let offset = index;
-  for (let text = texts.nextNode(); text instanceof Text; text = texts.nextNode()) {
-    if (offset < text.length) {
-      const range = new Range();
-      range.setStart(text, offset);
-      range.setEnd(text, offset + 1);
-      return range.getClientRects()[0] ?? null;
-    }
-    offset -= text.length;
-  }
-  return null;
 }

@@ -1,7 +1,9 @@
-/** The light editor in a real browser: it must work like a text area and keep its colored copy up to date. */
+/** The light editor in a real browser: its keys, its colors and its wrapped lines. */
 import type { Locator, Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { readers } from "../../../test/in-editor.ts";
 import { showNew, openLesson, setStage, type Stage } from "../../../test/stage.ts";
+import { readCode } from "../../../test/read-code.ts";
 
 let stage: Stage;
 let page: Page;
@@ -17,42 +19,30 @@ beforeEach(async () => {
   name = await showNew(page);
   const { root, button } = lesson.cell("vote");
   await button("Edit").click();
-  area = root.locator("textarea");
+  area = root.locator(".lc-light-input");
   await area.waitFor();
 });
 afterAll(() => stage.close());
 
-const copy = () => lesson.cell("vote").root.locator(".lc-light-copy").textContent();
+const copy = async () => `${(await area.locator(".lc-light-line").allTextContents()).join("\n")}\n`;
 const end = "ControlOrMeta+End";
 
 describe("typing", () => {
-  test("starts at the top, and the colored copy follows", { tags: "deep" }, async () => {
+  test("starts at the top, and the colors follow", { tags: "deep" }, async () => {
     await expect.poll(() => area.evaluate((element) => document.activeElement === element)).toBe(true);
     await page.keyboard.type("// first\n");
-    await expect.poll(() => area.inputValue()).toMatch(/^\/\/ first\nconst votes = 3;/);
-    expect(await copy()).toBe(`${await area.inputValue()}\n`);
+    await expect.poll(() => readCode(area)).toMatch(/^\/\/ first\nconst votes = 3;/);
+    expect(await copy()).toBe(`${await readCode(area)}\n`);
     await expect
       .poll(() => lesson.cell("vote").root.locator(".lc-token-comment").textContent())
       .toBe("// first");
   });
 
-  test("lines that a keyboard inserts at once are drawn once", async () => {
+  test("lines that a keyboard inserts at once replace the selection", async () => {
     const text = Array.from({ length: 20 }, (_, place) => `const line${place} = ${place};`).join("\n");
     await area.selectText();
-    // Each drawing makes one fragment, even if no line has changed.
-    const seen = await page.evaluateHandle(() => {
-      const counts = { draws: 0 };
-      globalThis.DocumentFragment = class extends DocumentFragment {
-        constructor() {
-          super();
-          counts.draws += 1;
-        }
-      };
-      return counts;
-    });
     await page.keyboard.insertText(text);
-    expect(await copy()).toBe(`${text}\n`);
-    expect(await seen.jsonValue()).toEqual({ draws: 1 });
+    await expect.poll(copy).toBe(`${text}\n`);
   });
 
   test("a closing brace moves left to the line that it closes", async () => {
@@ -60,8 +50,8 @@ describe("typing", () => {
     await page.keyboard.press(end);
     await page.keyboard.type('\nif (votes) {\n  if (votes) {\n  show("{", { votes }); // {\n}\n}');
     const typed = '\nif (votes) {\n  if (votes) {\n    show("{", { votes }); // {\n  }\n}';
-    await expect.poll(async () => (await area.inputValue()).slice(-typed.length)).toBe(typed);
-    expect(await copy()).toBe(`${await area.inputValue()}\n`);
+    await expect.poll(async () => (await readCode(area)).slice(-typed.length)).toBe(typed);
+    expect(await copy()).toBe(`${await readCode(area)}\n`);
   });
 
   test("indents a new line like the one before, as one step to undo", { tags: "deep" }, async () => {
@@ -70,11 +60,11 @@ describe("typing", () => {
     await page.keyboard.type("\n  if (votes) {");
     await page.keyboard.press("Enter");
     await page.keyboard.type("x");
-    await expect.poll(() => area.inputValue()).toMatch(/\n {2}if \(votes\) \{\n {2}x$/);
+    await expect.poll(() => readCode(area)).toMatch(/\n {2}if \(votes\) \{\n {2}x$/);
     await page.keyboard.press("ControlOrMeta+z");
     await page.keyboard.press("ControlOrMeta+z");
-    await expect.poll(() => area.inputValue()).not.toContain("{\n  ");
-    expect(await copy()).toBe(`${await area.inputValue()}\n`);
+    await expect.poll(() => readCode(area)).not.toContain("{\n  ");
+    expect(await copy()).toBe(`${await readCode(area)}\n`);
   });
 });
 
@@ -102,20 +92,37 @@ describe("leaving", () => {
 test("text from outside replaces the shown text and is not an edit", { tags: "deep" }, async () => {
   await area.fill("const votes = 9;");
   await lesson.cell("vote").button("Reset").click();
-  await expect.poll(() => area.inputValue()).toContain("const votes = 3;");
-  expect(await copy()).toBe(`${await area.inputValue()}\n`);
+  await expect.poll(() => readCode(area)).toContain("const votes = 3;");
+  expect(await copy()).toBe(`${await readCode(area)}\n`);
   const edits = async () => (await lesson.edits()).filter((edit) => edit.lesson === name);
   await expect.poll(async () => (await edits()).map(({ isAside }) => isAside)).toEqual([true]);
 });
 
-test("a long line scrolls together with its copy", { tags: "deep" }, async () => {
+test("a long line scrolls to the caret", { tags: "deep" }, async () => {
   await area.fill(`const long = "${"x".repeat(400)}";`);
-  await area.focus();
   await page.keyboard.press(end);
-  const scrolls = () =>
-    area.evaluate((element) => [element.scrollLeft, element.parentElement!.querySelector("pre")!.scrollLeft]);
-  await expect.poll(async () => (await scrolls())[0]).toBeGreaterThan(0);
-  await expect.poll(async () => (await scrolls()).map(Math.round)[1]).toBe(Math.round((await scrolls())[0]!));
+  await expect.poll(() => area.evaluate((element) => element.parentElement.scrollLeft)).toBeGreaterThan(0);
+});
+
+test("on a phone, the other rows of a long line begin to the right of its indentation", async () => {
+  const phone = await openLesson(await stage.reader(readers.light));
+  const cell = phone.cell("vote");
+  const call = `count(${"votes, ".repeat(8)}votes);`;
+  await cell.write(`${call}\n    ${call}`);
+  const readRowStarts = (line) => {
+    const range = new Range();
+    range.selectNodeContents(line);
+    const rows = Map.groupBy(range.getClientRects(), ({ top }) => top);
+    return [...rows.values()].map((row) => Math.min(...row.map(({ left }) => left)));
+  };
+  const lines = cell.root.locator(".lc-light-line");
+  await expect.poll(() => lines.count()).toBe(2);
+  const [margin, hang] = await lines.first().evaluate(readRowStarts);
+  const [, ...deeper] = await lines.last().evaluate(readRowStarts);
+  const columnWidth = (hang - margin) / 2;
+  expect(columnWidth).toBeGreaterThan(5);
+  expect(new Set(deeper.map((left) => Math.round((left - margin) / columnWidth)))).toEqual(new Set([6]));
+  await phone.page.context().close();
 });
 
 test("marks are at their lines, new text calls no listener, and dispose removes everything", async () => {
@@ -133,8 +140,8 @@ test("marks are at their lines, new text calls no listener, and dispose removes 
       onLeave() {},
     });
     const lines = () =>
-      [...element.querySelectorAll<HTMLElement>(".lc-line-mark")].map((mark) =>
-        mark.style.getPropertyValue("--line"),
+      [...element.querySelectorAll<HTMLElement>(".lc-line-mark")].map(
+        (mark) => Number.parseFloat(mark.style.getPropertyValue("--top")) > 0,
       );
     editor.mark([
       { line: 1, column: 1, message: "" },
@@ -143,9 +150,9 @@ test("marks are at their lines, new text calls no listener, and dispose removes 
     const both = lines();
     editor.mark([]);
     editor.setValue("three");
-    const text = element.querySelector("textarea")!.value;
+    const text = element.querySelector(".lc-light-input").textContent;
     editor.dispose();
     return { both, none: lines(), text, heard, left: element.childElementCount };
   });
-  expect(found).toEqual({ both: ["1", "2"], none: [], text: "three", heard: [], left: 0 });
+  expect(found).toEqual({ both: [false, true], none: [], text: "three", heard: [], left: 0 });
 });

@@ -43,7 +43,7 @@ export function useRunActions(
     next: () => goToCell(1, root.current),
     edit() {
       if (!editing) return session.open(id);
-      root.current?.querySelector<HTMLElement>(".lc-editor textarea")?.focus();
+      root.current?.querySelector<HTMLElement>(".lc-editor :is(textarea, .lc-light-input)")?.focus();
     },
   };
 }

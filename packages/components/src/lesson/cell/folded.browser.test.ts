@@ -70,7 +70,7 @@ test("the key for Edit opens the closed fold of an edited cell", async () => {
   await figure.button("Code").click();
   await figure.root.locator(".lc-editor").waitFor({ state: "detached" });
   await figure.button("Code").press("e");
-  await expect.poll(() => figure.root.locator("textarea:focus").count()).toBe(1);
+  await expect.poll(() => figure.root.locator(".lc-light-input:focus").count()).toBe(1);
 });
 
 test.each(Object.keys(outputs))("the mark on an outdated %s ends above its first words", async (kind) => {

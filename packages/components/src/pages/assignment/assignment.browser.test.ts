@@ -24,7 +24,7 @@ test.each([360, 1280])("a check shows no total, and does not move Download at %i
   const place = await download.boundingBox();
 
   await lesson.getByRole("button", { name: /^Edit/ }).click();
-  await lesson.locator("textarea").fill("const double = (n) => n + n;");
+  await lesson.locator(".lc-light-input").fill("const double = (n) => n + n;");
   await see(total).toHaveText("10 points · Checking…");
   await see(page.locator(".lc-assignment-summary")).toHaveText("Checking…");
   expect(await download.boundingBox()).toEqual(place);

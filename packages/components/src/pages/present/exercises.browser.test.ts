@@ -5,6 +5,7 @@ import { barriers } from "../../../test/barriers.ts";
 import { answerWith, drawnFromStart, repairs } from "../../../test/examples/repairs.ts";
 import { openRepairs } from "../../../test/open-repairs.ts";
 import { setStage, type Stage, theme } from "../../../test/stage.ts";
+import { readCode } from "../../../test/read-code.ts";
 
 const see = expectPage.configure({ timeout: 100_000 });
 
@@ -25,7 +26,7 @@ async function present(slide: string, exercises = repairs.exercises): Promise<Pa
 }
 
 async function check(page: Page, copies: number | string): Promise<void> {
-  await page.locator("textarea:focus").fill(answerWith(copies));
+  await page.locator(".lc-light-input:focus").fill(answerWith(copies));
   await page.keyboard.press("Control+Enter");
 }
 
@@ -44,7 +45,7 @@ test("a long answer, Check and each kind of result are on the screen together, a
   await page.keyboard.press("e");
   await check(page, `${"\n".repeat(25)}5`);
   await see(page.locator(".lc-scene-verdict")).toContainText("B hears the news 5 times.");
-  for (const part of [".lc-code:has(textarea)", ".lc-run", ".lc-scene-verdict", ".lc-scene-player"])
+  for (const part of [".lc-code:has(.lc-light-input)", ".lc-run", ".lc-scene-verdict", ".lc-scene-player"])
     await see(page.locator(`.lc-exercise ${part}`), part).toBeInViewport({ ratio: 0.99 });
   expect(await barriers(page)).toEqual([]);
   await check(page, "");
@@ -61,7 +62,7 @@ test("the long report of an error takes no lines from the code", async () => {
   await page.keyboard.press("e");
   await check(page, `{${"\n".repeat(8)}throw new Error("No lamps. ".repeat(90)); }`);
   await see(page.locator(".lc-exercise > .lc-result")).toContainText("No lamps.");
-  const code = page.locator(".lc-exercise .lc-code:has(textarea)");
+  const code = page.locator(".lc-exercise .lc-code:has(.lc-light-input)");
   expect(await code.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
 });
 
@@ -77,7 +78,7 @@ test("the picture of an error fits beside its report", async () => {
 test("a long line wraps in the editor", async () => {
   const page = await present("exercise-copies");
   await page.keyboard.press("e");
-  const editor = page.locator("textarea:focus");
+  const editor = page.locator(".lc-light-input:focus");
   await editor.fill(answerWith(`${"0 + ".repeat(40)}2`));
   const hidden = () =>
     editor.evaluate((box) => [box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight]);
@@ -101,7 +102,7 @@ test("an answer that is still open after the slides is in the middle of the wind
 test("E on the scene opens the answer that it runs, and leads back", async () => {
   const page = await present("cell-story");
   await page.keyboard.press("e");
-  await see(page.locator("textarea:focus")).toHaveValue(answerWith(0));
+  await expect.poll(() => readCode(page.locator(".lc-light-input:focus"))).toBe(answerWith(0));
   await page.getByRole("button", { name: "Back to the slide" }).click();
   await see(page.locator("#cell-story .lc-scene")).toBeVisible();
 });
@@ -118,7 +119,7 @@ test("a handout has the starter and its failure, although the solution is in the
   expect(handout).not.toContain(answerWith(2));
   expect(handout).not.toContain("Correct");
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
-  await see(page.locator("textarea")).toHaveValue(answerWith(2));
+  await expect.poll(() => readCode(page.locator(".lc-light-input"))).toBe(answerWith(2));
   await see(page.locator("#cell-story .lc-scene-paper")).toContainText("✓ B hears the news.");
 });
 

@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { barriers } from "../../../test/barriers.ts";
 import { showNew, setStage, type Stage } from "../../../test/stage.ts";
+import { readCode } from "../../../test/read-code.ts";
 
 let stage: Stage;
 let page: Page;
@@ -74,13 +75,13 @@ test("e edits the cell, and d and r compare and reset it only if it was edited",
   await page.keyboard.press("r");
   await expect.poll(() => cell.locator(".lc-panel").count()).toBe(0);
   await page.keyboard.press("e");
-  await cell.locator("textarea").fill("const part = 9;");
+  await cell.locator(".lc-light-input").fill("const part = 9;");
   await page.keyboard.press("Escape");
   await page.keyboard.press("d");
   await cell.locator(".lc-panel").waitFor();
   await page.keyboard.press("Escape");
   await page.keyboard.press("r");
-  await expect.poll(() => cell.locator("textarea").inputValue()).toContain("share(8)");
+  await expect.poll(() => readCode(cell.locator(".lc-light-input"))).toContain("share(8)");
   await cell.getByRole("button", { name: "Undo reset" }).waitFor();
 });
 

@@ -40,7 +40,7 @@ const isComplete = (output: Element) =>
 function typedText(): string {
   const focused = document.activeElement;
   const lines = focused?.closest(".monaco-editor")?.querySelector(".view-lines");
-  return lines?.textContent ?? (focused instanceof HTMLTextAreaElement ? focused.value : "");
+  return lines?.textContent ?? focused?.closest(".lc-light-input")?.textContent ?? "";
 }
 
 let waitMs: Promise<number>;

@@ -1,0 +1,46 @@
+/** The keys of the light editor. As in Monaco, it indents new lines and closes no brackets. */
+import { historyKeymap, insertNewlineKeepIndent, redo, standardKeymap } from "@codemirror/commands";
+import { type Extension, Transaction } from "@codemirror/state";
+import { EditorView, keymap } from "@codemirror/view";
+import { spacesReplacedBy } from "../outdent.ts";
+
+export function handleTyping(onLeave: () => void): Extension {
+  const leave = () => {
+    onLeave();
+    return false; // a dialog around the editor needs the key too
+  };
+  return [
+    EditorView.inputHandler.of(outdent),
+    keymap.of([
+      { key: "Escape", run: leave },
+      { key: "Enter", run: insertNewlineKeepIndent, shift: insertNewlineKeepIndent },
+      { key: "Mod-Shift-z", run: redo },
+      ...historyKeymap,
+      ...standardKeymap,
+    ]),
+  ];
+}
+
+function outdent(view: EditorView, from: number, to: number, data: string): boolean {
+  if (from !== to || data !== "}") return false;
+  const start = from - spacesReplacedBy({ inputType: "insertText", data }, view.state.doc.toString(), from);
+  if (start === from) return false;
+  view.dispatch({
+    changes: { from: start, to, insert: data },
+    selection: { anchor: start + 1 },
+    userEvent: "input.type",
+  });
+  return true;
+}
+
+/** The names of CodeMirror's events, and those that browsers give the same input. */
+const inputTypes: Readonly<Record<string, string>> = {
+  "input.type": "insertText",
+  "input.type.compose": "insertCompositionText",
+  "delete.backward": "deleteContentBackward",
+  undo: "historyUndo",
+  redo: "historyRedo",
+};
+
+export const readInputType = (transaction: Transaction): string =>
+  inputTypes[transaction.annotation(Transaction.userEvent) ?? ""] ?? "";
