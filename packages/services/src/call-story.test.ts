@@ -167,3 +167,20 @@ test("a call tells what a fault did to it", () => {
     ]
   `);
 });
+
+test("a story does not end with the time limit of a call that has had its answer", () => {
+  const code = `return {
+    async worker() {
+      await fetch("http://bank/charge", { signal: AbortSignal.timeout(300) });
+    },
+    bank: () => () => new Response("done"),
+  };`;
+  const eventually = { "somebody has paid": { withinMs: 1_000, holds: () => false } };
+  const { protocol, nodes } = servicesIn(code, { eventually });
+  const scenarios = { scenario: { workload: null } };
+  const text = judgmentText(
+    testService(protocol, { nodes, model, specification: null, seeds: 0, scenarios }),
+  );
+  expect(text).toContain("worker → bank: GET /charge → 200 done");
+  expect(text).not.toContain("time limit");
+});

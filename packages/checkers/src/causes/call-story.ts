@@ -31,7 +31,9 @@ export function callStoryOf(
   const told = new Set([...calls.map(({ arrival }) => arrival), ...faults.flatMap(({ events }) => events)]);
   const others = execution.events
     .slice(0, failing + 1)
-    .flatMap((_, event) => (event === failing || isNotable(execution, event) ? [event] : []))
+    .flatMap((_, event) =>
+      isNotable(execution, event) || (event === failing && !isIdleTimer(execution, event)) ? [event] : [],
+    )
     .filter((event) => !told.has(event) && event >= (execution.carried ?? 0));
   const steps = [
     ...calls.map((call) => callStep(execution, call, failing)),
