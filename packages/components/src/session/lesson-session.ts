@@ -211,6 +211,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       asked += 1;
       savedWork.save();
       const isOfSolution = showsSolution(store.get().cells[id]!);
+      store.dispatch({ type: "submitted", cell: toTestId(id), isOfSolution });
       void runCheck(id).then(() => {
         if (marks.noteCheck(id, isOfSolution))
           savedWork.trust.grant({ id, source: acceptedSource(store.get(), id)! }, store.get().cells[id]!);

@@ -63,6 +63,8 @@ export type CellState = CellWork & {
   readonly aside?: EndedRun | undefined;
   /** For the test of an exercise with a scene: what the scene showed after it. Missing until then. */
   readonly sceneRuns?: SceneRuns | undefined;
+  /** For the test of an exercise: its run judges an author's solution. */
+  readonly isOfSolution?: boolean;
   /** Alternates with each start, so that the page can acknowledge a short run that changes nothing else. */
   readonly turn?: "odd" | "even";
 };

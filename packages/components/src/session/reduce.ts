@@ -43,6 +43,8 @@ export type Action =
       readonly result: CellResult;
       readonly names: readonly CaughtName[];
     }
+  /** The test in `cell` is about to judge an author's solution, or other code. Neither inherits the other's result. */
+  | { readonly type: "submitted"; readonly cell: string; readonly isOfSolution: boolean }
   /** The scene of an exercise has followed the test in `cell`. */
   | { readonly type: "illustrated"; readonly cell: string; readonly sceneRuns: SceneRuns }
   /** The reader chooses between the lesson's version of an output and their own. */
@@ -105,6 +107,9 @@ function reduceCell(cell: CellState, action: CellAction, isRecordingShown: boole
       const aside = action.showsLesson && drawn.phase === "ended" ? drawn : undefined;
       return aside === cell.aside ? cell : { ...cell, aside };
     }
+    case "submitted":
+      if (action.isOfSolution === (cell.isOfSolution ?? false)) return cell;
+      return { ...cell, isOfSolution: action.isOfSolution, run: { phase: "none" } };
     case "illustrated":
       return { ...cell, sceneRuns: action.sceneRuns };
     case "closed":

@@ -2,13 +2,13 @@ import type { workMessages } from "@lightcone/base";
 import { attemptsIn, practiceSlug, putAttempt } from "./saved-work/attempts.ts";
 import { choose, discard, reconcile, save, type Step } from "./saved-work/cell-steps.ts";
 import { isEdited, type CellWork } from "./saved-work/cell-work.ts";
+import { createClosedSolutions } from "./saved-work/closed-solutions.ts";
 import { adopt, withMovedRows, withoutCell, type FormerLesson, type Heir } from "./saved-work/former-work.ts";
 import { createKeeper, type KeeperParts } from "./saved-work/keeper.ts";
 import { followOptions } from "./saved-work/option-keys.ts";
 import { withoutSecondTry } from "./saved-work/second-try.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
 import { createSaveTimer } from "./saved-work/save-timer.ts";
-import { createSolutionCover } from "./saved-work/solution-cover.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
 import { createTrust, type Texts, type Trust } from "./saved-work/trust.ts";
 import { newId, type NewVersion, type Text } from "./saved-work/versions.ts";
@@ -43,8 +43,10 @@ export type SavedWork = StudentName & {
   choose(cell: string, text: Text): void;
   /** The reader deletes one of the other versions. */
   discard(cell: string, version: Version): void;
-  /** Whether the page shows starters in place of an author's solutions. No draft is lost by this. */
-  coverSolutions(isCovered: boolean): void;
+  /** Shows starters in place of an author's solutions. Their drafts are set aside and hidden. */
+  closeSolutions(): void;
+  /** Resolves once the hidden drafts of this cell's solution are among its versions again. */
+  revealDrafts(cell: string): Promise<void>;
   /** The reader answers a question. */
   answer(id: string, answer: Json): void;
   /** A new answer is about to replace this question's saved one, which the review must still know, with its time. */
@@ -109,7 +111,6 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     parts.texts,
   );
   const timer = createSaveTimer(saveAll, later);
-  const cover = createSolutionCover(store, { save: saveAll, refresh: () => void refresh() });
   let hasLoaded = false;
   const loading = Promise.withResolvers<void>();
   const answeredAt = new Map<string, number>();
@@ -122,6 +123,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
   const newVersion =
     (cell: string): NewVersion =>
     (text) => ({ lesson, cell, id: makeId(), ...text, savedAt: Date.now() });
+  const solutions = createClosedSolutions(store, newVersion);
 
   function applySteps(steps: Readonly<Record<string, Step>>) {
     for (const [cell, { work }] of Object.entries(steps)) show(cell, work);
@@ -216,7 +218,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       store.dispatch({ type: "recalled", editsWithoutCell });
   }
 
-  /** Shows the stored work. An import is shown even if the store cannot be read. */
+  /** Shows the stored work. These changes, such as an import, are shown even if the store cannot be read. */
   async function refresh(imported: readonly Change[] = []) {
     try {
       reconcileAll(await readWork(keeper.read));
@@ -232,8 +234,10 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
 
   function reconcileAll({ edits, answers, progress }: Work) {
     const { cells } = store.get();
+    const closing = hasLoaded ? [] : solutions.closeStored(edits);
+    if (closing.length > 0) void keeper.keep(closing);
     for (const [cell, work] of Object.entries(cells)) {
-      const kept = cover.omit(edits.filter((version) => version.cell === cell));
+      const kept = edits.filter((version) => version.cell === cell && !solutions.isHidden(version));
       if (kept.length + work.seen.length + work.others.length === 0) continue;
       trust.noteLoading(cell);
       show(cell, reconcile(work, kept, !hasLoaded));
@@ -272,7 +276,13 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       applySteps({ [cell]: choose(workOf(cell), text, newVersion(cell)) });
     },
     discard: (cell, version) => applySteps({ [cell]: discard(workOf(cell), version) }),
-    coverSolutions: cover.set,
+    closeSolutions() {
+      const steps = solutions.closeAll();
+      if (Object.keys(steps).length > 0) applySteps(steps);
+    },
+    async revealDrafts(cell) {
+      if (solutions.reveal(cell)) await refresh(keeper.unconfirmed()); // the store may have refused the draft
+    },
     answer(id, answer) {
       store.dispatch({ type: "recalled", answers: { ...store.get().answers, [id]: answer } });
       const savedAt = Date.now();

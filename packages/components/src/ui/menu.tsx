@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState, type KeyboardEvent } from "react";
 import { MenuButton, type MenuButtonProps, type OpenMenu } from "./menu-button.tsx";
+import { noteRoom } from "./menu-room.ts";
 import type { LanguageMark } from "./page/language.tsx";
 
 export type MenuItem = {
@@ -28,8 +29,12 @@ export function MenuList({ id, label, start, close, items }: OpenMenu & Pick<Men
   const list = useRef<HTMLUListElement>(null);
   const [at, setAt] = useState((start + items.length) % items.length);
 
+  useLayoutEffect(() => noteRoom(list.current!), []);
   useLayoutEffect(() => {
-    list.current?.querySelectorAll<HTMLElement>("[role=menuitem]")[at]?.focus({ preventScroll: true });
+    const box = list.current!;
+    const item = box.querySelectorAll<HTMLElement>("[role=menuitem]")[at];
+    item?.focus({ preventScroll: true });
+    if (box.scrollHeight > box.clientHeight) item?.scrollIntoView({ block: "nearest" });
   }, [at]);
 
   const choose = ({ isDisabled, onChoose }: MenuItem) => {

@@ -8,6 +8,7 @@ import { Cell } from "../cell/cell.tsx";
 import { cellOf, failure } from "../../../test/examples/lesson.ts";
 import { NotebookContext } from "../../ui/page/context.ts";
 import type { Lesson } from "../../session/lesson.ts";
+import { solutionPrefix } from "../../session/saved-work/authors-solution.ts";
 import { openNotebook } from "../../pages/notebook/open-notebook.ts";
 import { indexInTest } from "./answer-outputs.tsx";
 import { Exercise } from "./exercise.tsx";
@@ -187,6 +188,30 @@ test("the help of a graded exercise says so if it has no hints", () => {
     htmlOf(<Help exercise={{ ...exercise, gradedNote: "Graded.", hintsHtml }} answer="" />);
   expect(helpWith([])).toContain("This task has no hints.");
   expect(helpWith(["Add."])).not.toContain("no hints");
+});
+
+test("an author's solution has its mark, and the starter has the note on grading", async () => {
+  const test = "({ passes: double(2) === 4, findings: [] });";
+  const { session, rest, close } = openLesson({
+    ...lesson,
+    exercises: [{ ...exercise, test, gradedNote: "Graded." }],
+  });
+  onTestFinished(close);
+  const html = () =>
+    renderToString(
+      <NotebookContext value={{ ...parts, session }}>
+        <Exercise id="double">Double a number.</Exercise>
+      </NotebookContext>,
+    );
+  await rest();
+  session.savedWork.choose("double", { source: "const double = (n) => n + n;", original: solutionPrefix });
+  session.check("double");
+  await rest();
+  expect(html()).toContain("Solved");
+  expect(html()).not.toContain("Graded.");
+  session.savedWork.closeSolutions();
+  expect(html()).not.toMatch(/Solved|two times/);
+  expect(html()).toContain("Graded.");
 });
 
 test("an unsolved exercise has no Run, no status and no explanation", () => {

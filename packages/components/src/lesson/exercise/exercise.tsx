@@ -4,7 +4,7 @@ import { toTestId } from "@lightcone/cells/exercises";
 import { useId, useRef, useState, type ReactNode } from "react";
 import { IsBesideContext } from "../../figures/context.ts";
 import { passedAnswer } from "../../session/accepted.ts";
-import { sharedSource } from "../../session/saved-work/authors-solution.ts";
+import { sharedSource, shownCheck, showsMark } from "../../session/saved-work/authors-solution.ts";
 import { Label } from "../../ui/label.tsx";
 import { exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useLesson } from "../../ui/page/context.ts";
@@ -56,9 +56,10 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const workbench = useWorkbenchDialog();
   const frame = useRef<HTMLElement>(null);
   const { source: answer, editing } = state.cells[id]!;
-  const { run, sceneRuns } = state.cells[toTestId(id)]!;
+  const { sceneRuns } = state.cells[toTestId(id)]!;
+  const run = shownCheck(state, id);
   const [hasChecked, setChecked] = useState(false);
-  const isSolved = state.done[id] !== undefined;
+  const isSolved = showsMark(state, id);
   const isChangedSince = state.done[id]?.checks !== session.checks || passedAnswer(state, id) !== answer;
 
   const actions = {

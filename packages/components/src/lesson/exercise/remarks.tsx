@@ -3,6 +3,7 @@ import { toTestId } from "@lightcone/cells/exercises";
 import { useState } from "react";
 import { passedAnswer } from "../../session/accepted.ts";
 import type { ExerciseData } from "../../session/lesson.ts";
+import { shownCheck, showsMark, showsSolution } from "../../session/saved-work/authors-solution.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import { Html } from "./html.tsx";
 import { IgnoredChanges } from "./ignored-changes.tsx";
@@ -18,7 +19,7 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
   const { state } = useLesson(toTestId(id));
   const [isReceiptOpen, setReceiptOpen] = useState(false);
   const { source } = state.cells[id]!;
-  const isChecked = state.cells[toTestId(id)]!.run.phase === "ended";
+  const isChecked = shownCheck(state, id).phase === "ended";
   const receipt = state.done[id]?.receipt ?? null;
   const form = useLoaded(isReceiptOpen, () => import("./receipt-form.tsx"));
   const passed = passedAnswer(state, id);
@@ -26,7 +27,7 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
   const oncePassed = passed === source ? t.node("cellsUseOwn") : t.node("cellsUseEarlier");
   return (
     <div className="lc-remarks">
-      {passed !== null && explanationHtml && (
+      {passed !== null && showsMark(state, id) && explanationHtml && (
         <details className="lc-more-help" open={isChecked && passed === source}>
           <summary>{t.node("why")}</summary>
           <Html html={explanationHtml} className="lc-why-it-works" />
@@ -39,7 +40,7 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
           {t.node("partOf", { title: <a href={href}>{title}</a> })}
         </p>
       ))}
-      {gradedNote && <p className="lc-remark">{gradedNote}</p>}
+      {gradedNote && !showsSolution(state.cells[id]!) && <p className="lc-remark">{gradedNote}</p>}
       {usedBy.length > 0 && <p className="lc-remark">{passed === null ? untilPassed : oncePassed}</p>}
       {/* Only a graded exercise without an assignment is handed in here. The others have the receipt in their menu. */}
       {receipt !== null && gradedNote && !assignments && (

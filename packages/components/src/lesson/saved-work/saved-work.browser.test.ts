@@ -262,21 +262,23 @@ test("the downloaded project has the current code of the cells", async () => {
   expect(file("lightcone/protocols/toy/index.ts")).toBe('export * from "../src/toy/index.ts";\n');
 });
 
-test("an author's draft of a solution stays out of projects, slides and paper, and comes back", async () => {
+test("an author's draft of a solution stays out of projects, slides and paper, and is kept", async () => {
   const { page, cell, edits } = await openLesson(await newReader());
   const code = () => cell("vote").code();
   await cell("vote").write(newVote);
   await page.reload();
   await expect.poll(edits).toHaveLength(1);
   const draft = { ...(await edits())[0]!, original: `${solutionPrefix}const votes = 4;` };
-  await page.evaluate(async (version) => {
-    const opening = indexedDB.open("lightcone");
-    await new Promise((resolve) => (opening.onsuccess = resolve));
-    const writing = opening.result.transaction("edits", "readwrite");
-    const row = writing.objectStore("edits").openCursor();
-    row.onsuccess = () => row.result!.update(version);
-    await new Promise((resolve) => (writing.oncomplete = resolve));
-  }, draft);
+  const storeDraft = () =>
+    page.evaluate(async (version) => {
+      const opening = indexedDB.open("lightcone");
+      await new Promise((resolve) => (opening.onsuccess = resolve));
+      const writing = opening.result.transaction("edits", "readwrite");
+      const row = writing.objectStore("edits").openCursor();
+      row.onsuccess = () => row.result!.update({ ...version, id: row.result!.value.id });
+      await new Promise((resolve) => (writing.oncomplete = resolve));
+    }, draft);
+  await storeDraft();
   await page.reload();
   await expect.poll(code).toContain("votes = 9");
 
@@ -293,13 +295,16 @@ test("an author's draft of a solution stays out of projects, slides and paper, a
   expect(printed).toContain("votes = 3");
   expect(printed).not.toContain("votes = 9");
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
-  await expect.poll(code).toContain("votes = 9");
+  const closed = [{ source: draft.source, original: draft.original, isAside: true }];
+  await expect.poll(edits).toMatchObject(closed);
+  expect(await code()).toContain("votes = 3");
 
   await page.evaluate(() => void (location.hash = "#slide=cell-vote"));
-  await expect.poll(code).toContain("votes = 3");
+  await storeDraft();
   await page.reload();
-  await expect.poll(code).toContain("votes = 3");
+  await expect.poll(edits).toMatchObject(closed);
   await page.evaluate(() => void (location.hash = ""));
-  await expect.poll(code).toContain("votes = 9");
-  expect(await edits()).toEqual([draft]);
+  await page.reload();
+  await cell("vote").choose("Other versions (1)");
+  expect(await code()).toContain("votes = 3");
 });

@@ -4,8 +4,10 @@ import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openLesson } from "../../../test/open-lesson.ts";
 import { workOn } from "../../session/carried-work.ts";
 import { sourcesSeenBy } from "../../session/environment.ts";
-import { omitSolutions } from "../../session/saved-work/authors-solution.ts";
+import { settledRun } from "../../session/lesson-state.ts";
+import { omitSolutions, shownCheck, showsMark } from "../../session/saved-work/authors-solution.ts";
 import { put } from "../../session/saved-work/versions.ts";
+import { textOf } from "./edit.ts";
 import { createSaver } from "./saver.ts";
 import { words } from "./words.ts";
 
@@ -207,39 +209,89 @@ test("an edit of the solution stays one, after a reload and after a reset", asyn
   expect(files).toMatchObject({ start: "const add = 0;", solution: "const add = 2;" });
 });
 
-test("a covered solution comes back, whether or not it is edited", async () => {
+test("a closed solution stays closed until the author asks, whether or not it is edited", async () => {
   const { files, open, copies } = course();
   const { session, saver, done, shown } = await open();
   await done(saver.openSolution("add"));
   for (const source of [files.solution, "const add = 2;"]) {
     session.edit("add", source);
-    session.savedWork.coverSolutions(true);
+    session.savedWork.closeSolutions();
     expect(shown("add")).toBe(files.start);
     await done(saver.followFiles());
-    expect(shown("add")).toBe(files.start);
-    session.savedWork.coverSolutions(false);
-    await done();
+    expect([shown("add"), (await open()).shown("add")]).toEqual([files.start, files.start]);
+    await done(saver.openSolution("add"));
     expect([shown("add"), saver.partOf("add")]).toEqual([source, "solution"]);
   }
   expect(copies()).toEqual(["const add = 2;"]);
 });
 
-test("slides get no solution from another tab, and an answer on a slide keeps the draft", async () => {
+test("an answer on a slide does not compete with the draft", async () => {
   const { files, open, copies } = course();
+  const first = await open();
+  await first.done(first.saver.openSolution("add"));
+  await first.type("const add = 2;", "add");
+  first.session.savedWork.closeSolutions();
+  await first.type("const add = 3;", "add");
+
+  const { saver, state, done, save } = await open();
+  const others = [{ isAside: true }];
+  expect(state().cells["add"]).toMatchObject({ source: "const add = 3;", hasArrived: false, others });
+  await done(saver.openSolution("add"));
+  expect(state().cells["add"]).toMatchObject({ source: "const add = 2;", hasArrived: false, others });
+  await save("add");
+  expect([files.solution, copies()]).toEqual(["const add = 2;", ["const add = 3;"]]);
+});
+
+test("slides get no solution from another tab", async () => {
+  const { files, open } = course();
   const slides = await open();
-  slides.session.savedWork.coverSolutions(true);
+  slides.session.savedWork.closeSolutions();
   const editor = await open();
   await editor.done(editor.saver.openSolution("add"));
   await editor.type("const add = 2;", "add");
   await slides.done(slides.saver.followFiles());
   expect(slides.state().cells["add"]).toMatchObject({ source: files.start, others: [] });
+  await slides.done(slides.saver.openSolution("add"));
+  expect(slides.shown("add")).toBe("const add = 2;");
+});
 
-  await slides.type("const add = 3;", "add");
-  slides.session.savedWork.coverSolutions(false);
-  await slides.done();
-  expect([slides.shown("add"), slides.saver.partOf("add")]).toEqual(["const add = 3;", "start"]);
-  expect(slides.state().cells["add"]!.others).toMatchObject([{ source: "const add = 2;" }]);
-  expect(copies().toSorted()).toEqual(["const add = 2;", "const add = 3;"]);
+test("a closed draft gives way to a newer file, and the page says where it is", async () => {
+  const { files, open, copies } = course();
+  const { session, saver, done, type, shown } = await open();
+  await done(saver.openSolution("add"));
+  await type("const add = 2;", "add");
+  session.savedWork.closeSolutions();
+  files.solution = "const add = 3;";
+  await done(saver.openSolution("add"));
+  expect([shown("add"), copies()]).toEqual([files.solution, ["const add = 2;"]]);
+  expect(saver.outcomeOf("add")?.text).toBe(words.oldDraft);
+});
+
+test("an imported draft does not open as the solution", async () => {
+  const { files, open } = course();
+  const { session, saver, done, shown } = await open();
+  const text = textOf({ part: "solution", base: files.solution, source: "666;" });
+  void session.savedWork.change([
+    put({ ...text, lesson: "a", cell: "add", id: "x", savedAt: 1, isAside: true }),
+  ]);
+  await done();
+  await done(saver.openSolution("add"));
+  expect(shown("add")).toBe(files.solution);
+});
+
+test("the verdict and the mark of a solution go with it", async () => {
+  const { session, saver, state, done, rest } = await course().open();
+  const result = () => [shownCheck(state(), "add").phase, showsMark(state(), "add")];
+  await done(saver.openSolution("add"));
+  session.check("add");
+  await rest();
+  expect(result()).toEqual(["ended", true]);
+  session.savedWork.closeSolutions();
+  expect(result()).toEqual(["none", false]);
+  session.check("add");
+  expect(settledRun(shownCheck(state(), "add")).phase).toBe("none");
+  await rest();
+  expect(result()).toEqual(["ended", false]);
 });
 
 test("a solution is not shared, even after it has passed and its editor has gone", async () => {

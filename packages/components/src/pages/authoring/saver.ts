@@ -4,6 +4,7 @@ import type { LessonState } from "../../session/lesson-state.ts";
 import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import { databaseName } from "../../session/saved-work/may-have-work.ts";
 import type { Texts } from "../../session/saved-work/trust.ts";
+import { byAge } from "../../session/saved-work/versions.ts";
 import { isLesson, type CourseSession } from "../../session/session.ts";
 import { editOf, textOf, withFinalNewline, type Edit, type Part } from "./edit.ts";
 import { words } from "./words.ts";
@@ -13,7 +14,7 @@ export type Trigger = "code" | "scene";
 
 /** What the page says about a save, for as long as the cell has this source. */
 export type Outcome = {
-  readonly kind: "waiting" | "saved" | "undone" | "failed";
+  readonly kind: "waiting" | "saved" | "undone" | "failed" | "noted";
   readonly trigger: Trigger;
   readonly text: string;
   readonly source: string;
@@ -66,6 +67,14 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
     const marked = aside.length === 0 ? null : texts.get(overtakenKey(id));
     const version = aside.find(({ source }) => source === marked);
     return version && editOf(version, isExercise(id));
+  }
+
+  /** The newest stored edit of a solution. One that may come from a link or an imported file does not count. */
+  function findDraft(id: string): Edit | undefined {
+    if (savedWork.trust.mayBeForeign(id)) return undefined;
+    const { seen, others } = workOf(id);
+    const edits = [...seen, ...others].toSorted(byAge).map((version) => editOf(version, isExercise(id)));
+    return edits.find(({ part, base, source }) => part === "solution" && source !== base);
   }
 
   async function request(id: string, part: Part, change?: BlockRequest["change"]): Promise<BlockAnswer> {
@@ -211,15 +220,20 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
         await write(id, edit, { kind: kind === "saved" ? "undone" : "saved", trigger, warning });
       }),
 
-    /** Shows the solution of an exercise in place of its starter. An edit of the starter is set aside. */
+    /** Shows the solution of an exercise, or its draft, in place of the starter. An edit of the starter is set aside. */
     openSolution: (id: string) =>
       inTurn(async () => {
         const answer = await request(id, "solution");
         if (answer.kind === "refused")
           return tell(id, { kind: "failed", trigger: "code", text: words.notRead(answer.reason) });
+        await savedWork.revealDrafts(id);
+        const draft = findDraft(id);
+        if (draft?.base === answer.source) return savedWork.choose(id, textOf(draft));
         reset(id);
         savedWork.trust.noteTyping(id, workOf(id), answer.source);
         showFile(id, "solution", answer.source);
+        if (draft !== undefined && draft.source !== answer.source && overtakenEdit(id)?.part !== "solution")
+          tell(id, { kind: "noted", trigger: "code", text: words.oldDraft });
       }),
 
     /** Once the saved work is loaded, drops the copies that the files have, and sets aside those that they have overtaken. */

@@ -5,6 +5,7 @@ export const words = {
   editSolution: "Edit the solution",
   editStarter: "Back to the starter",
   isSolution: "This code is the solution.",
+  oldDraft: "The file has changed since your last draft, which is under “Other versions”.",
   saving: "Saving…",
   saved: (place: string) => `Saved to ${place}.`,
   restored: (place: string) => `${place} has its earlier code again.`,

@@ -8,7 +8,7 @@ import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts"
 import { NotebookContext, useNotebook } from "../../ui/page/context.ts";
 import type { Urls } from "../../session/lesson.ts";
 import { openSession } from "../notebook/open-notebook.ts";
-import { CoverSolutions } from "../../lesson/saved-work/cover-solutions.ts";
+import { CloseSolutions } from "../../lesson/saved-work/close-solutions.ts";
 import { YourWork } from "../../lesson/saved-work/your-work.tsx";
 import { SourceHost } from "../../ui/sources/source-view.tsx";
 import { Workbench } from "../../lesson/workbench/workbench.tsx";
@@ -50,7 +50,7 @@ function OpenLab({ lab, urls }: Props) {
   return (
     <NotebookContext value={context}>
       {authoring && <authoring.FollowFiles />}
-      <CoverSolutions savedWork={context.session.savedWork} />
+      <CloseSolutions savedWork={context.session.savedWork} />
       <ErrorBoundary>
         <LabWorkbench lab={lab} session={context.session} />
       </ErrorBoundary>

@@ -9,7 +9,7 @@ import { answerViews } from "../../lesson/exercise/explanation.tsx";
 import type { Lesson, Urls } from "../../session/lesson.ts";
 import { LinkedWork } from "./linked-work.tsx";
 import { openNotebook } from "./open-notebook.ts";
-import { CoverSolutions } from "../../lesson/saved-work/cover-solutions.ts";
+import { CloseSolutions } from "../../lesson/saved-work/close-solutions.ts";
 import { YourWork } from "../../lesson/saved-work/your-work.tsx";
 import { useTranslation } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
@@ -49,7 +49,7 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, chil
   return (
     <NotebookContext value={context}>
       {authoring && <authoring.FollowFiles />}
-      <CoverSolutions savedWork={context.session.savedWork} />
+      <CloseSolutions savedWork={context.session.savedWork} />
       <ErrorBoundary>
         <AnswerViewsContext value={answerViews}>{children}</AnswerViewsContext>
       </ErrorBoundary>

@@ -75,6 +75,23 @@ test("the picture of an error fits beside its report", async () => {
   await see(page.locator(".lc-verdict-line", { hasText: "No lamps." })).toBeInViewport({ ratio: 0.99 });
 });
 
+test("each item of the menu can be reached, below short code and below long code", async () => {
+  const page = await present("exercise-copies");
+  await page.keyboard.press("e");
+  const more = page.locator(".lc-exercise .lc-menu-button");
+  const items = page.getByRole("menuitem");
+  for (const lines of [0, 12, 40]) {
+    await page.locator(".lc-light-input").fill(`${"\n".repeat(lines)}2;`);
+    await more.click();
+    await see(items.first()).toBeInViewport({ ratio: 0.9 });
+    await see(page.getByRole("menu")).toBeInViewport({ ratio: 0.99 });
+    await items.first().click({ trial: true });
+    await page.keyboard.press("End");
+    await see(items.last()).toBeInViewport({ ratio: 0.9 });
+    await page.keyboard.press("Escape");
+  }
+});
+
 test("a long line wraps in the editor", async () => {
   const page = await present("exercise-copies");
   await page.keyboard.press("e");

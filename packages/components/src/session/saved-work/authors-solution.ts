@@ -1,5 +1,6 @@
 /** Tells an author's solution from other work, so that it stays in its editor. All functions are pure. */
-import type { LessonState } from "../lesson-state.ts";
+import { toTestId } from "@lightcone/cells/exercises";
+import type { LessonState, Run } from "../lesson-state.ts";
 import { isEdited, untouched, type CellWork } from "./cell-work.ts";
 import type { Text } from "./versions.ts";
 
@@ -16,6 +17,18 @@ export const showsSolution = (work: CellWork): boolean =>
 
 /** The code that may leave the page: the starter in place of a solution. */
 export const sharedSource = (work: CellWork): string => (showsSolution(work) ? work.original : work.source);
+
+const notRun: Run = { phase: "none" };
+
+/** The last check of an exercise. That of a solution shows only beside the solution. */
+export function shownCheck({ cells }: LessonState, id: string): Run {
+  const { run, isOfSolution } = cells[toTestId(id)]!;
+  return isOfSolution && !showsSolution(cells[id]!) ? notRun : run;
+}
+
+/** Whether an exercise shows as solved. The mark of a solution shows only beside the solution. */
+export const showsMark = ({ cells, done }: LessonState, id: string): boolean =>
+  done[id] !== undefined && (!done[id].isOfSolution || showsSolution(cells[id]!));
 
 /** The state that may leave the page: as if the author had neither opened nor checked a solution. */
 export function omitSolutions(state: LessonState): LessonState {

@@ -3,11 +3,13 @@ import type { SavedWork } from "../../session/saved-work.ts";
 import { useIsPresenting } from "../../ui/presenting.ts";
 import { useIsPrinting } from "../../ui/use-printing.ts";
 
-/** Slides and paper get the starter in place of an author's solution. The author's tools would load too late for this. */
-export function CoverSolutions({ savedWork }: { readonly savedWork: SavedWork }): null {
+/** Slides and paper close an author's solutions. The author's tools would load too late for this. */
+export function CloseSolutions({ savedWork }: { readonly savedWork: SavedWork }): null {
   const isPresenting = useIsPresenting();
   const isPrinting = useIsPrinting();
   const isPublic = isPresenting || isPrinting;
-  useLayoutEffect(() => savedWork.coverSolutions(isPublic), [savedWork, isPublic]);
+  useLayoutEffect(() => {
+    if (isPublic) savedWork.closeSolutions();
+  }, [savedWork, isPublic]);
   return null;
 }
