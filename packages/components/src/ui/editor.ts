@@ -22,6 +22,9 @@ export type Cursor = { readonly offset: number; readonly top: number };
 /** An error of the compiler, with its number. */
 export type TypeProblem = Place & { readonly code: number; readonly message: string };
 
+/** Selects the element that takes the keys, in Monaco and in the light editor. */
+export const editorField = ".lc-editor :is(textarea, [contenteditable])";
+
 /** An editor on the page. */
 export type Editor = {
   /** Replaces the text without calling `onChange`. */

@@ -8,6 +8,7 @@ import { scrollIntoView } from "../../ui/page/scroll.ts";
 import type { CellSession } from "../../session/session.ts";
 import { goToCell } from "../../ui/shortcuts/shortcuts.tsx";
 import type { CellActions } from "./cell-keys.ts";
+import { editorField } from "../../ui/editor.ts";
 
 /** Here the code and its result rarely fit on one screen. */
 const phone = "(pointer: coarse), (width < 40rem)";
@@ -43,7 +44,7 @@ export function useRunActions(
     next: () => goToCell(1, root.current),
     edit() {
       if (!editing) return session.open(id);
-      root.current?.querySelector<HTMLElement>(".lc-editor :is(textarea, .lc-light-input)")?.focus();
+      root.current?.querySelector<HTMLElement>(editorField)?.focus();
     },
   };
 }

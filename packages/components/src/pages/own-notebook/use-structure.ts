@@ -4,6 +4,7 @@ import { useCells } from "../../ui/page/context.ts";
 import { isTyping } from "../../ui/shortcuts/single-keys.ts";
 import type { Edit } from "../../session/own-notebook/draft.ts";
 import { useDraft, useOwnNotebook } from "./context.ts";
+import { editorField } from "../../ui/editor.ts";
 
 export type Structure = ReturnType<typeof useStructure>;
 
@@ -49,7 +50,7 @@ export function useStructure() {
         const [added] = draft.splice(at, 0, [block]);
         if (block.kind === "code") session.open(block.id);
         setNews({ text: "" });
-        focus(added!.key, block.kind === "code" ? ".lc-editor textarea" : undefined);
+        focus(added!.key, block.kind === "code" ? editorField : undefined);
       },
       move(from: number, to: number) {
         draft.move(from, to);
