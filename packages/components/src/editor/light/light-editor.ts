@@ -36,6 +36,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         EditorView.editorAttributes.of({ class: "lc-light" }),
         EditorView.contentAttributes.of({
           class: "lc-light-input",
+          tabindex: "0",
           "aria-label": label,
           "aria-describedby": describedBy,
           ...(labelLanguage && { lang: labelLanguage }),
