@@ -11,6 +11,7 @@ export function handleTyping(onLeave: () => void): Extension {
   };
   return [
     EditorView.inputHandler.of(outdent),
+    EditorView.domEventHandlers({ beforeinput: insertLines }),
     keymap.of([
       { key: "Escape", run: leave },
       { key: "Enter", run: insertNewlineKeepIndent, shift: insertNewlineKeepIndent },
@@ -19,6 +20,23 @@ export function handleTyping(onLeave: () => void): Extension {
       ...standardKeymap,
     ]),
   ];
+}
+
+/** A keyboard's clipboard inserts several lines at once. The browser would be slow at that, and lose a leading line break. */
+function insertLines(event: InputEvent, view: EditorView): boolean {
+  const { inputType, data } = event;
+  const [range] = event.getTargetRanges();
+  if (inputType !== "insertText" || !range || !data?.includes("\n")) return false;
+  const from = view.posAtDOM(range.startContainer, range.startOffset);
+  const to = view.posAtDOM(range.endContainer, range.endOffset);
+  const insert = view.state.toText(data);
+  view.dispatch({
+    changes: { from, to, insert },
+    selection: { anchor: from + insert.length },
+    scrollIntoView: true,
+    userEvent: "input.paste",
+  });
+  return true;
 }
 
 function outdent(view: EditorView, from: number, to: number, data: string): boolean {
