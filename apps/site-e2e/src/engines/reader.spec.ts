@@ -203,6 +203,6 @@ test("a reader searches the course, and opens a result", async ({ tab }) => {
   await tab.count(".search-field input:focus").toBe(1);
   await tab.driver.type("system models");
   // `tab.click` would ask the page about the click while that page is leaving.
-  await tab.driver.clickAt(await tab.pointOf("[role=option][aria-label='System models, Models']"));
+  await tab.driver.clickAt(await tab.pointOf("[role=option][href$='/lessons/system-models/']"));
   await expect(() => tab.text("h1").toBe("System models")).toPass(); // a page that is leaving answers no question
 });
