@@ -48,7 +48,7 @@ test("computes a model for any parameters", { tags: "deep" }, async () => {
       at       figure  published  ours  tolerance  verdict            seeds
       sides 5  edges              0                nothing published  100 throws
 
-    2 claims, 3 figures: all are as claimed."
+    2 claims, 3 figures: nothing was published for these parameters, so nothing was compared."
   `);
 });
 

@@ -40,6 +40,7 @@ describe("typing", () => {
 
   test("lines that a keyboard inserts at once replace the selection", async () => {
     const text = Array.from({ length: 20 }, (_, place) => `\nconst line${place} = ${place};`).join("");
+    await area.fill("one line");
     await area.selectText();
     await page.keyboard.insertText(text);
     await expect.poll(copy).toBe(`${text}\n`);

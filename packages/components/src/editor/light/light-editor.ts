@@ -49,7 +49,6 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
     const endWatching = fillsPane ? keepCaretInPane(view, element) : keepAboveKeyboard(view);
     const show = (changed: Partial<Looks>) => view.dispatch({ effects: changeLooks.of(changed) });
     const select = (anchor: number) => view.dispatch({ selection: { anchor } });
-    const topOf = (offset: number) => view.documentTop + view.lineBlockAt(offset).top;
 
     function report({ state, docChanged, geometryChanged, selectionSet, transactions }: ViewUpdate) {
       if (geometryChanged) marks.draw();
@@ -104,14 +103,14 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         select(cursor.offset);
         view.focus();
         const scrollBy = (pixels: number) => (element.scrollTop += pixels);
-        const line = { top: () => measureLineTop(view, cursor.offset) ?? topOf(cursor.offset), scrollBy };
-        holdLine(element, line, cursor.top);
+        holdLine(element, { top: () => measureLineTop(view, cursor.offset), scrollBy }, cursor.top);
       },
       type: (text) => view.dispatch(view.state.replaceSelection(text), { userEvent: "input.type" }),
       view() {
         const { anchor, head: caret } = view.state.selection.main;
         const box = element.getBoundingClientRect();
-        const isCaretInView = topOf(caret) >= box.top && topOf(caret) < box.bottom;
+        const caretTop = measureLineTop(view, caret);
+        const isCaretInView = caretTop >= box.top && caretTop < box.bottom;
         const first = view.lineBlockAtHeight(box.top - view.documentTop).from;
         const shown = isCaretInView ? caret : Math.max(first, findFirstShown(view.state));
         return {
@@ -119,7 +118,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
           caret,
           hasFocus: document.activeElement === view.contentDOM,
           line: view.state.doc.lineAt(shown).number,
-          top: (measureLineTop(view, shown) ?? topOf(shown)) - box.top,
+          top: measureLineTop(view, shown) - box.top,
           scrollLeft: view.scrollDOM.scrollLeft,
           highlighted: view.state.field(looks).highlighted,
         };
@@ -132,10 +131,10 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
   },
 };
 
-/** The distance from the top of the window to the line at an index. Null if the line is too far away to be drawn. */
-function measureLineTop({ state, contentDOM }: EditorView, offset: number): number | null {
-  const line = contentDOM.querySelector(`[data-number="${state.doc.lineAt(offset).number}"]`);
-  return line?.getBoundingClientRect().top ?? null;
+/** The distance from the top of the window to the line at an index. */
+function measureLineTop(view: EditorView, offset: number): number {
+  view.coordsAtPos(offset); // makes the editor replace its estimates of heights by measurements
+  return view.documentTop + view.lineBlockAt(offset).top;
 }
 
 /** Puts the label of a step on the first of its lines that has room for it. */

@@ -23,10 +23,9 @@ export function handleTyping(onLeave: () => void): Extension {
 }
 
 /** A keyboard's clipboard inserts several lines at once. The browser would be slow at that, and lose a leading line break. */
-function insertLines(event: InputEvent, view: EditorView): boolean {
-  const { inputType, data } = event;
-  const [range] = event.getTargetRanges();
-  if (inputType !== "insertText" || !range || !data?.includes("\n")) return false;
+function insertLines({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== "insertText" || !data?.includes("\n")) return false;
+  const range = getSelection()!.getRangeAt(0); // the editor may not have heard of it yet
   const from = view.posAtDOM(range.startContainer, range.startOffset);
   const to = view.posAtDOM(range.endContainer, range.endOffset);
   const insert = view.state.toText(data);

@@ -46,7 +46,7 @@ test("Code leads to a setup cell, which stays in the text once it is edited", as
   expect(await cell("unused").root.isVisible()).toBe(true);
 
   await cell("figure").button("Code").click();
-  await cell("figure").root.getByRole("link", { name: "used" }).click();
+  await cell("figure").root.getByRole("link", { name: "Cell 1" }).click();
   await cell("used").write("const pictures = {};");
   await expect.poll(edits).toHaveLength(1);
 
