@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { library, names as allNames } from "@lightcone/cells/library";
 import { declareGlobals, createNotebook, parseCell } from "@lightcone/cells";
+import { toWorkspaceName } from "@lightcone/cells/module-names";
 import { executeChain } from "@lightcone/cells/runtime";
 import { beforeAll, describe, expect, test } from "vitest";
 import { cellsOf, exampleLimits } from "./examples.ts";
@@ -161,7 +162,7 @@ describe("examples", () => {
       withExamples.flatMap(({ slug, cells }) =>
         cells.map(({ id, source }) => [
           join(site, `${slug.replaceAll("/", "-")}.${id}.ts`).replaceAll("\\", "/"),
-          `${source.replaceAll('from "lightcone/', 'from "@lightcone/')}\nexport {};`,
+          `${source.replaceAll(/(?<=from ")lightcone\/[^"]+/g, toWorkspaceName)}\nexport {};`,
         ]),
       ),
     );
