@@ -125,7 +125,7 @@ describe("each file names its own release", { tags: "deep" }, () => {
 
   test.each([
     ["1.3,", "this is not the recording of a cell"],
-    ['"1.3.0",\n<<<<<<< ours\n', "Git could not merge"],
+    ['"1.3.0",\n<<<<<<< ours\n', "this is not JSON[^]*Record it again"],
   ])("and `record` repairs the damaged release %j", async (damaged, message) => {
     const { edit, run } = await recorded(scene);
     edit(photo, `"${thisRelease}",`, damaged);
