@@ -40,14 +40,15 @@ const corrected = {
   "raft-clients": [expect.stringMatching(/^With repair-promises of e2b1c9e, .* a late copy of a request/)],
 };
 
-/** Some cells of the first release import these names. Running such an edit must name the missing import. */
-const removedNames = ["raftsRules", "lamportsRules", "castroAndLiskovsRules"];
+/** Some released cells use these names, and the changelog says what to do. Running such an edit must name the missing one. */
+const removedNames = ["raftsRules", "lamportsRules", "castroAndLiskovsRules", "playAgainst"];
 
 /** These released repairs ended in a bare call. Today's exercises expect its argument under a name. */
 const withName = (repair: string) =>
   repair
     .replace(/^likeGame(<.*>)?\(/m, "const likeCounter = (")
-    .replace(/^playWith\(/m, "const acceptor = (");
+    .replace(/^playWith\(/m, "const acceptor = (")
+    .replace(/^playAgainst\(/m, "const program = (");
 
 /** The names that links and saved work contain. A lesson may stop citing a work. */
 const namesOf = (lesson: LessonIR) => [

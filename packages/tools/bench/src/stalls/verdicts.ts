@@ -22,10 +22,10 @@ import { rightAnswers } from "./right-answers.ts";
 declare const stopwatch: typeof Stopwatch;
 
 const places = {
-  track: { lesson: "fallacies", scene: "wrong-parcel" },
-  checkout: { lesson: "fallacies", scene: "no-receipt" },
-  "await-transfer": { lesson: "fallacies", scene: "costly-wait" },
-  "start-shop": { lesson: "fallacies", scene: "stale-address" },
+  track: { lesson: "fallacies", scene: "mixed-up-parcel" },
+  checkout: { lesson: "fallacies", scene: "missing-receipt" },
+  "await-transfer": { lesson: "fallacies", scene: "paid-polls" },
+  "start-shop": { lesson: "fallacies", scene: "outdated-address" },
   "never-back": { lesson: "quorums", scene: "stuck-write" },
 };
 
