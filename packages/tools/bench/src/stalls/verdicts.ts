@@ -21,15 +21,15 @@ import { rightAnswers } from "./right-answers.ts";
 
 declare const stopwatch: typeof Stopwatch;
 
-const places = {
-  track: { lesson: "fallacies", scene: "mixed-up-parcel" },
-  checkout: { lesson: "fallacies", scene: "missing-receipt" },
-  "await-transfer": { lesson: "fallacies", scene: "paid-polls" },
-  "start-shop": { lesson: "fallacies", scene: "outdated-address" },
-  "never-back": { lesson: "quorums", scene: "stuck-write" },
+const lessonOf = {
+  track: "fallacies",
+  checkout: "fallacies",
+  "await-transfer": "fallacies",
+  "start-shop": "fallacies",
+  "never-back": "quorums",
 };
 
-type Exercise = keyof typeof places;
+type Exercise = keyof typeof lessonOf;
 
 const mainFigure = "Check to current figure, CPU";
 
@@ -61,25 +61,35 @@ export function printSlowestVerdicts(medians: Medians): void {
   printTable(["", "slowest right answer", "CPU / that of track"], rows);
 }
 
-function solutionOf(root: string, exercise: Exercise): string {
+function locateSolution(root: string, exercise: Exercise): string {
   const lessons = join(root, "content/lessons");
   const ending = join("exercises", exercise, "solution.ts");
   const file = readdirSync(lessons, { recursive: true, encoding: "utf8" }).find((path) =>
     path.endsWith(ending),
   );
   if (file === undefined) throw new Error(`There is no ${ending} in ${lessons}.`);
-  return readFileSync(join(lessons, file), "utf8");
+  return join(lessons, file);
+}
+
+function solutionOf(root: string, exercise: Exercise): string {
+  return readFileSync(locateSolution(root, exercise), "utf8");
+}
+
+/** A scene may have another id in each commit. */
+function sceneOf(root: string, exercise: Exercise): string {
+  const lesson = readFileSync(join(locateSolution(root, exercise), "../../../lesson.mdx"), "utf8");
+  return new RegExp(`<Exercise id="${exercise}".* scene="([^"]+)"`).exec(lesson)![1]!;
 }
 
 async function check(reader: Reader, id: Exercise, answer: string): Promise<Figures> {
   const { page } = reader;
-  const { lesson, scene } = places[id];
+  const scene = sceneOf(reader.root, id);
   const exercise = page.locator(`#exercise-${id}`);
   const button = exercise.locator(".lc-run");
   let checkMs = NaN;
   const costs = await profile(page, {
     async editing() {
-      await open(reader, `lessons/${lesson}/`);
+      await open(reader, `lessons/${lessonOf[id]}/`);
       await read(reader, editButtonOf(exercise));
       await press(reader, editButtonOf(exercise));
       await paste(reader, answer);
