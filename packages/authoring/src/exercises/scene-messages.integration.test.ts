@@ -109,7 +109,7 @@ const slips = {
   ],
   "the pattern of a route": [
     inLesson('"PUT /ticket"', '"PUT /*"'),
-    /^\S+ +The route "PUT \/\*" has a pattern/,
+    /^\S+ +Mistake: The route "PUT \/\*" of "shop" cannot work\. "\*" is a pattern/,
   ],
   "the braces of a check": [
     inLesson('=> shop.isSold || "Ann has no ticket."', "=> { shop.isSold; }"),
