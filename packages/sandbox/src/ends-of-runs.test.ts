@@ -174,6 +174,14 @@ describe("a run ends after", () => {
     expect(await happened()).toBe("close, open, result: stopped");
   });
 
+  test("TIME-3 stop gives up a prepared document that is still loading", async () => {
+    const { sandbox, run, happened } = stage();
+    sandbox.prepare();
+    sandbox.stop();
+    void run();
+    expect(await happened()).toBe("open, close, open");
+  });
+
   test("TIME-4 20 seconds without an answer of the document, and the next run tries again", async () => {
     const { run, clock, happened } = stage();
     const result = run();

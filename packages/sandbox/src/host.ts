@@ -291,7 +291,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
     },
     stop() {
       // The download may hang, so the next run starts another. A moving slider stops reruns too often for that.
-      if (!hasAnswered && run?.stays === false) discard(failures.stopped);
+      if (!hasAnswered && !run?.stays) discard(failures.stopped);
       else interrupt(failures.stopped);
     },
     dispose: () => discard(failures.stopped),

@@ -26,7 +26,7 @@ export type Sandbox = {
    * Loads the document in advance, and starts a worker with these entry points. During a run, this does nothing.
    */
   prepare(entryPoints?: readonly EntryPointCode[], forecast?: Forecast): void;
-  /** Ends the current run, if there is one. The next run has a new worker. */
+  /** Ends the current run, if there is one, and gives up a document that is still loading. The next run has a new worker. */
   stop(): void;
   /** Removes the frame. */
   dispose(): void;

@@ -10,7 +10,7 @@ import { createRunner } from "./runner.ts";
 import { createStore } from "./store.ts";
 import { statusOf } from "./words.ts";
 
-function setUp(load?: () => Promise<Sandbox>) {
+function setUp(load?: () => Promise<Sandbox>, otherParts = {}) {
   const played = playSandbox();
   const store = createStore(initialState(cells));
   let loads = 0;
@@ -21,6 +21,7 @@ function setUp(load?: () => Promise<Sandbox>) {
       return load?.() ?? Promise.resolve(played.sandbox);
     },
     entryPoints: async (cells) => cells.map(({ id }) => ({ name: id, code: "" })),
+    ...otherParts,
   };
   const runner = createRunner(cellJobs(cells, store, parts), store, parts);
   const runOf = (cell: string) => store.get().cells[cell]!.run;
@@ -214,6 +215,17 @@ describe("stop", () => {
     await run;
     expect(runOf("sum")).toHaveProperty("result.error.kind", "stopped");
     expect(requests).toEqual([]);
+  });
+
+  test("reaches a prepared sandbox while the modules are still loading", async () => {
+    const { runner, sandbox } = setUp(undefined, { entryPoints: () => new Promise(() => {}) });
+    const stop = vi.spyOn(sandbox, "stop");
+    runner.prepare(cells);
+    const done = runner.run("sum");
+    await settled();
+    runner.stop();
+    await done;
+    expect(stop).toHaveBeenCalledOnce();
   });
 
   test("of a waiting run leaves the current one alone, and keeps the last output", async () => {

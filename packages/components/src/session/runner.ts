@@ -127,16 +127,14 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
 
   /** `imports` are those of a question. Null if something could not be loaded. */
   async function load(sources: readonly CellSource[], imports: readonly CellSource[] = []) {
-    const own = (sandbox ??= parts.sandbox());
+    const own = (sandbox ??= parts.sandbox().then((created) => (live = created)));
     try {
-      const loaded = await Promise.all([
+      return await Promise.all([
         jobs.tools(sources),
         own,
         parts.entryPoints(sources),
         imports.length > 0 ? parts.entryPoints([...sources, ...imports]) : [],
       ]);
-      live = loaded[1];
-      return loaded;
     } catch {
       if (sandbox === own) abandonSandbox(); // so that the next run tries again
       return null;
@@ -172,13 +170,21 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   const loadUnless = (signal: AbortSignal, ...needs: Parameters<typeof load>) =>
     signal.aborted ? null : Promise.race([load(...needs), whenAborted(signal)]);
 
-  /** The signal stops the sandbox only during this request, so it can never hit another job. */
+  /** The signal stops the sandbox only during this step, so it can never hit another job. */
+  async function stopOnAbort<Outcome>(signal: AbortSignal, step: () => Outcome) {
+    const stop = () => live?.stop();
+    signal.addEventListener("abort", stop);
+    try {
+      return await step();
+    } finally {
+      signal.removeEventListener("abort", stop);
+    }
+  }
+
   async function send(id: string, signal: AbortSignal, request: () => Promise<CellResult>) {
     if (signal.aborted) return stoppedResult(id);
     sentRequests += 1;
-    const stop = () => live?.stop();
-    signal.addEventListener("abort", stop);
-    return request().finally(() => signal.removeEventListener("abort", stop));
+    return stopOnAbort(signal, request);
   }
 
   async function perform(
@@ -188,7 +194,9 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     signal: AbortSignal,
     keepsWarmWorker = false,
   ): Promise<Ending> {
-    const loaded = await loadUnless(signal, job.sources);
+    const loadJob = () => loadUnless(signal, job.sources);
+    // The download of a prepared sandbox may hang, and Stop must end that too.
+    const loaded = await (way === "run" ? stopOnAbort(signal, loadJob) : loadJob());
     if (signal.aborted) return { result: stoppedResult(id), chain: job.own };
     if (loaded === null)
       return { result: failure(id, error(id, "crashed", notLoadedMessage, null)), chain: job.own };
