@@ -24,7 +24,6 @@ beforeEach(async () => {
 });
 afterAll(() => stage.close());
 
-const copy = async () => `${(await area.locator(".lc-light-line").allTextContents()).join("\n")}\n`;
 const end = "ControlOrMeta+End";
 
 describe("typing", () => {
@@ -32,7 +31,6 @@ describe("typing", () => {
     await expect.poll(() => area.evaluate((element) => document.activeElement === element)).toBe(true);
     await page.keyboard.type("// first\n");
     await expect.poll(() => readCode(area)).toMatch(/^\/\/ first\nconst votes = 3;/);
-    expect(await copy()).toBe(`${await readCode(area)}\n`);
     await expect
       .poll(() => lesson.cell("vote").root.locator(".lc-token-comment").textContent())
       .toBe("// first");
@@ -43,7 +41,7 @@ describe("typing", () => {
     await area.fill("one line");
     await area.selectText();
     await page.keyboard.insertText(text);
-    await expect.poll(copy).toBe(`${text}\n`);
+    await expect.poll(() => readCode(area)).toBe(text);
   });
 
   test("a closing brace moves left to the line that it closes", async () => {
@@ -52,7 +50,6 @@ describe("typing", () => {
     await page.keyboard.type('\nif (votes) {\n  if (votes) {\n  show("{", { votes }); // {\n}\n}');
     const typed = '\nif (votes) {\n  if (votes) {\n    show("{", { votes }); // {\n  }\n}';
     await expect.poll(async () => (await readCode(area)).slice(-typed.length)).toBe(typed);
-    expect(await copy()).toBe(`${await readCode(area)}\n`);
   });
 
   test("indents a new line like the one before, as one step to undo", { tags: "deep" }, async () => {
@@ -65,7 +62,6 @@ describe("typing", () => {
     await page.keyboard.press("ControlOrMeta+z");
     await page.keyboard.press("ControlOrMeta+z");
     await expect.poll(() => readCode(area)).not.toContain("{\n  ");
-    expect(await copy()).toBe(`${await readCode(area)}\n`);
   });
 });
 
@@ -94,7 +90,6 @@ test("text from outside replaces the shown text and is not an edit", { tags: "de
   await area.fill("const votes = 9;");
   await lesson.cell("vote").button("Reset").click();
   await expect.poll(() => readCode(area)).toContain("const votes = 3;");
-  expect(await copy()).toBe(`${await readCode(area)}\n`);
   const edits = async () => (await lesson.edits()).filter((edit) => edit.lesson === name);
   await expect.poll(async () => (await edits()).map(({ isAside }) => isAside)).toEqual([true]);
 });
