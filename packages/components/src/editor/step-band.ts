@@ -22,7 +22,11 @@ function roomAfter(line: Element): number {
 /** Scrolls a box of code, and nothing around it, if the first marked line is outside it. */
 export function scrollToBand(box: Element): void {
   const line = box.querySelector("[data-ran]")?.getBoundingClientRect();
-  if (line === undefined) return;
+  if (line !== undefined) scrollToLine(box, line);
+}
+
+/** The same for a line at this height in the window. */
+export function scrollToLine(box: Element, line: Pick<DOMRect, "top" | "bottom">): void {
   const { top, bottom, height } = box.getBoundingClientRect();
   if (line.top < top || line.bottom > bottom) box.scrollTop += line.top - top - height / 5;
 }

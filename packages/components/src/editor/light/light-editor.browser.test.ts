@@ -1,6 +1,6 @@
 /** The light editor in a real browser: its keys, its colors and its wrapped lines. */
 import type { Locator, Page } from "@playwright/test";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { readers } from "../../../test/in-editor.ts";
 import { showNew, openLesson, setStage, type Stage } from "../../../test/stage.ts";
 import { readCode } from "../../../test/read-code.ts";
@@ -50,6 +50,22 @@ describe("typing", () => {
     await page.keyboard.type('\nif (votes) {\n  if (votes) {\n  show("{", { votes }); // {\n}\n}');
     const typed = '\nif (votes) {\n  if (votes) {\n    show("{", { votes }); // {\n  }\n}';
     await expect.poll(async () => (await readCode(area)).slice(-typed.length)).toBe(typed);
+  });
+
+  test("Enter before the indentation of a line adds none", async () => {
+    await area.fill("  votes;");
+    await page.keyboard.press("ControlOrMeta+Home");
+    await page.keyboard.press("Enter");
+    await expect.poll(() => readCode(area)).toBe("\n  votes;");
+  });
+
+  test("an input method can replace a closing brace that it is composing", async () => {
+    await area.fill("if (votes) {\n  ");
+    const keyboard = await page.context().newCDPSession(page);
+    await keyboard.send("Input.imeSetComposition", { text: "}", selectionStart: 1, selectionEnd: 1 });
+    await expect.poll(() => readCode(area)).toContain("}");
+    await keyboard.send("Input.insertText", { text: "』" });
+    await expect.poll(() => readCode(area)).toBe("if (votes) {\n  』");
   });
 
   test("indents a new line like the one before, as one step to undo", { tags: "deep" }, async () => {
@@ -121,34 +137,102 @@ test("on a phone, the other rows of a long line begin to the right of its indent
   await phone.page.context().close();
 });
 
-test("marks are at their lines, new text calls no listener, and dispose removes everything", async () => {
-  const found = await page.evaluate(async () => {
-    const element = document.body.appendChild(document.createElement("div"));
-    const heard: string[] = [];
-    const editor = await globalThis.light.mount(element, {
-      cell: "a",
-      source: "one\ntwo",
-      label: "Code",
-      describedBy: "",
-      project: null as never, // this editor does not use other cells
-      onChange: (source) => heard.push(source),
-      onBlur() {},
-      onLeave() {},
+describe("without a cell", () => {
+  /** Mounts an editor in a box that scrolls, and records what it reports. */
+  const mount = (source: string) =>
+    page.evaluateHandle((text) => {
+      const element = document.createElement("div");
+      element.style.cssText = "position: fixed; inset: 0 0 auto; height: 200px; overflow-y: auto";
+      document.body.append(element);
+      const heard: { source: string; inputType: string }[] = [];
+      const editor = globalThis.light.mount(element, {
+        cell: "a",
+        source: text,
+        label: "Code",
+        describedBy: "",
+        project: null as never, // this editor does not use other cells
+        onChange: (changed, inputType) => heard.push({ source: changed, inputType }),
+        onBlur() {},
+        onLeave() {},
+      });
+      element.id = "box";
+      return { element, editor, heard };
+    }, source);
+  let mounted: Awaited<ReturnType<typeof mount>>;
+  const readText = () => readCode(page.locator("#box .lc-light-input"));
+  afterEach(() =>
+    mounted.evaluate(({ element, editor }) => {
+      editor.dispose();
+      element.remove();
+    }),
+  );
+
+  test("marks are at their lines, new text calls no listener, and dispose removes everything", async () => {
+    mounted = await mount("one\ntwo");
+    const found = await mounted.evaluate(({ element, editor, heard }) => {
+      const lines = () =>
+        [...element.querySelectorAll<HTMLElement>(".lc-line-mark")].map(
+          (mark) => Number.parseFloat(mark.style.getPropertyValue("--top")) > 0,
+        );
+      editor.mark([
+        { line: 1, column: 1, message: "" },
+        { line: 2, column: null, message: "" },
+      ]);
+      const both = lines();
+      editor.mark([]);
+      editor.setValue("three");
+      const text = element.querySelector(".lc-light-input").textContent;
+      editor.dispose();
+      return { both, none: lines(), text, heard, left: element.childElementCount };
     });
-    const lines = () =>
-      [...element.querySelectorAll<HTMLElement>(".lc-line-mark")].map(
-        (mark) => Number.parseFloat(mark.style.getPropertyValue("--top")) > 0,
-      );
-    editor.mark([
-      { line: 1, column: 1, message: "" },
-      { line: 2, column: null, message: "" },
-    ]);
-    const both = lines();
-    editor.mark([]);
-    editor.setValue("three");
-    const text = element.querySelector(".lc-light-input").textContent;
-    editor.dispose();
-    return { both, none: lines(), text, heard, left: element.childElementCount };
+    expect(found).toEqual({ both: [false, true], none: [], text: "three", heard: [], left: 0 });
   });
-  expect(found).toEqual({ both: [false, true], none: [], text: "three", heard: [], left: 0 });
+
+  test("a text with CRLF gains no lines, and a click at its end finds the end", async () => {
+    const source = "one\r\ntwo\r\nthree";
+    mounted = await mount(source);
+    await mounted.evaluate(({ editor }, text) => editor.setValue(text), source);
+    expect(await readText()).toBe("one\ntwo\nthree");
+    await mounted.evaluate(({ editor }, offset) => editor.focus({ offset, top: 0 }), source.length);
+    await page.keyboard.type("!");
+    await expect.poll(readText).toBe("one\ntwo\nthree!");
+  });
+
+  test("Undo keeps a text from outside whole", async () => {
+    mounted = await mount("one");
+    await mounted.evaluate(({ editor }) => editor.focus());
+    await page.keyboard.press("Delete");
+    await mounted.evaluate(({ editor }) => editor.setValue("new"));
+    await page.keyboard.press("ControlOrMeta+z");
+    expect(await readText()).toBe("new");
+  });
+
+  test("a composed word is one kind of input, so that Monaco undoes it in one step", async () => {
+    mounted = await mount("");
+    await mounted.evaluate(({ editor }) => editor.focus());
+    const keyboard = await page.context().newCDPSession(page);
+    for (const text of ["k", "か"]) {
+      await keyboard.send("Input.imeSetComposition", { text, selectionStart: 1, selectionEnd: 1 });
+      await expect.poll(readText).toBe(text);
+    }
+    expect(await mounted.evaluate(({ heard }) => heard.map(({ inputType }) => inputType))).toEqual([
+      "insertCompositionText",
+      "insertCompositionText",
+    ]);
+  });
+
+  test("the box scrolls to a step in lines that are not drawn yet", async () => {
+    mounted = await mount("step();\n".repeat(500));
+    await mounted.evaluate(({ editor }) => editor.markStep({ line: 400, lastLine: 400, label: "A" }));
+    const readBand = () =>
+      mounted.evaluate(({ element }) => {
+        const band = element.querySelector("[data-ran]");
+        const top = band?.getBoundingClientRect().top ?? -1;
+        return {
+          isInBox: top >= 0 && top < element.clientHeight,
+          isFull: band?.hasAttribute("data-is-full"),
+        };
+      });
+    await expect.poll(readBand).toEqual({ isInBox: true, isFull: false });
+  });
 });

@@ -5,7 +5,7 @@ import { toOffset } from "@lightcone/cells/patterns";
 import type { Editor, EditorKind, StepMark, View } from "../../ui/editor.ts";
 import { showFrameAround } from "../frame.ts";
 import { holdLine } from "../hold-line.ts";
-import { fitsLabel, scrollToBand } from "../step-band.ts";
+import { fitsLabel, scrollToLine } from "../step-band.ts";
 import { changeBetween } from "../undo-history.ts";
 import { keepAboveKeyboard, keepCaretInPane } from "./above-keyboard.ts";
 import { changeLooks, findFirstShown, type Looks, looks, type StepBand } from "./decorations.ts";
@@ -61,7 +61,8 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
 
     return {
       setValue(text) {
-        const { start, end, inserted } = changeBetween(view.state.doc.toString(), text);
+        const normalized = view.state.toText(text).toString(); // the editor's text has no CRLF
+        const { start, end, inserted } = changeBetween(view.state.doc.toString(), normalized);
         if (start === end && inserted === "") return;
         view.dispatch({
           changes: { from: start, to: end, insert: inserted },
@@ -77,9 +78,9 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
       },
       mark: marks.set,
       markStep(mark) {
-        show({ step: mark && placeLabel(view, mark) });
         // The code must not move under the reader's hands.
-        if (!view.hasFocus) scrollToBand(element);
+        if (mark !== null && !view.hasFocus) scrollToStep(view, element, mark);
+        show({ step: mark && placeLabel(view, mark) });
       },
       reveal(place) {
         show({ highlighted: place });
@@ -100,10 +101,11 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
           view.focus();
           return view.dispatch({ scrollIntoView: true });
         }
-        select(cursor.offset);
+        const offset = Math.min(cursor.offset, view.state.doc.length);
+        select(offset);
         view.focus();
         const scrollBy = (pixels: number) => (element.scrollTop += pixels);
-        holdLine(element, { top: () => measureLineTop(view, cursor.offset), scrollBy }, cursor.top);
+        holdLine(element, { top: () => measureLineTop(view, offset), scrollBy }, cursor.top);
       },
       type: (text) => view.dispatch(view.state.replaceSelection(text), { userEvent: "input.type" }),
       view() {
@@ -135,6 +137,20 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
 function measureLineTop(view: EditorView, offset: number): number {
   view.coordsAtPos(offset); // makes the editor replace its estimates of heights by measurements
   return view.documentTop + view.lineBlockAt(offset).top;
+}
+
+/** The editor draws only the lines near the screen, so the step may have no element yet. */
+function scrollToStep(view: EditorView, box: HTMLElement, { line }: StepMark): void {
+  const { doc } = view.state;
+  if (line > doc.lines) return;
+  const { from } = doc.line(line);
+  const scroll = () => {
+    const top = measureLineTop(view, from);
+    scrollToLine(box, { top, bottom: top + view.lineBlockAt(from).height });
+  };
+  scroll();
+  view.requestMeasure();
+  scroll(); // lines that wrap had only estimated heights before they were drawn
 }
 
 /** Puts the label of a step on the first of its lines that has room for it. */

@@ -1,5 +1,5 @@
 /** The keys of the light editor. As in Monaco, it indents new lines and closes no brackets. */
-import { historyKeymap, insertNewlineKeepIndent, redo, standardKeymap } from "@codemirror/commands";
+import { historyKeymap, redo, standardKeymap } from "@codemirror/commands";
 import { type Extension, Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { spacesReplacedBy } from "../outdent.ts";
@@ -14,12 +14,22 @@ export function handleTyping(onLeave: () => void): Extension {
     EditorView.domEventHandlers({ beforeinput: insertLines }),
     keymap.of([
       { key: "Escape", run: leave },
-      { key: "Enter", run: insertNewlineKeepIndent, shift: insertNewlineKeepIndent },
+      { key: "Enter", run: breakLine, shift: breakLine },
       { key: "Mod-Shift-z", run: redo },
       ...historyKeymap,
       ...standardKeymap,
     ]),
   ];
+}
+
+/** Repeats the indentation before the cursor. CodeMirror's `insertNewlineKeepIndent` would also repeat the spaces after it. */
+function breakLine(view: EditorView): boolean {
+  const { state } = view;
+  const { from } = state.selection.main;
+  const before = state.sliceDoc(state.doc.lineAt(from).from, from);
+  const indentation = before.slice(0, before.search(/\S|$/));
+  view.dispatch(state.replaceSelection(`\n${indentation}`), { scrollIntoView: true, userEvent: "input" });
+  return true;
 }
 
 /** A keyboard's clipboard inserts several lines at once. The browser would be slow at that, and lose a leading line break. */
@@ -39,7 +49,8 @@ function insertLines({ inputType, data }: InputEvent, view: EditorView): boolean
 }
 
 function outdent(view: EditorView, from: number, to: number, data: string): boolean {
-  if (from !== to || data !== "}") return false;
+  // An input method could no longer replace a brace that has moved.
+  if (from !== to || data !== "}" || view.composing) return false;
   const start = from - spacesReplacedBy({ inputType: "insertText", data }, view.state.doc.toString(), from);
   if (start === from) return false;
   view.dispatch({
@@ -53,6 +64,7 @@ function outdent(view: EditorView, from: number, to: number, data: string): bool
 /** The names of CodeMirror's events, and those that browsers give the same input. */
 const inputTypes: Readonly<Record<string, string>> = {
   "input.type": "insertText",
+  "input.type.compose.start": "insertCompositionText",
   "input.type.compose": "insertCompositionText",
   "delete.backward": "deleteContentBackward",
   undo: "historyUndo",
