@@ -2,7 +2,7 @@
 import { tokenize } from "@lightcone/cells/patterns";
 
 /**
- * The number of spaces before the cursor that an input should replace. An editor selects them just before the input,
+ * The number of spaces before the cursor that an input should replace. An editor makes both changes at once,
  * so the brace and its move are one step to undo.
  */
 export function spacesReplacedBy(

@@ -74,7 +74,7 @@ async function proveNames({ path }) {
 /** @param {Terminal} terminal @param {Page} page The home page of the built site. */
 async function handIn(terminal, page) {
   const { codeAfter } = section("Hand in as a student");
-  // With Save-Data, the page keeps its light editor, which is a plain text field.
+  // With Save-Data, the page keeps its light editor, which accepts a text immediately.
   await page.addInitScript('Object.defineProperty(navigator, "connection", { value: { saveData: true } })');
   await page.reload();
   await page.locator("#contents").getByRole("link", { name: "Payments" }).click();
