@@ -57,6 +57,11 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
    * The main view. By default it follows from the protocol's `view`, and services and failed checks get "sequence" in place
    * of cards. A run that does not fit into a sequence diagram gets the layout that its `view` suggests. With many nodes,
    * cards lose their fields and then become discs. A story leaves out nodes that have no part in it and no state to show.
+   * A cluster of more than seven servers leaves out all idle ones, unless a game's move can affect them.
+   *
+   * A sequence diagram folds four or more equal exchanges, except for faults and the targets of a game. An arrow is thicker from 2 kB on,
+   * and a dashed line shows GST. Stepping dims the future, or hides it on a slide and after an early `stateAtMs`. A slide shows about 13 rows
+   * at a time. If the steps of a failed check do not fit, the diagram shows only the messages that caused the failure.
    */
   readonly as?: MainView;
   /**
@@ -103,6 +108,7 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
    * - If a client of a service gets no result in a run without faults, and no check notices, the last check fails.
    * - If only a service's endless timer is left and the checks hold, a run ends after three simulated minutes or 300 events without
    *   a change of state.
+   * - It lets each run settle for up to about 3,000 events.
    * - In a run that is too large, it injects faults only into the first of similar events, and treats all clients as one. A crash
    *   then singles out only the latest call with each receiver and method. It loses all calls only in a play with up to about 80 faults.
    * - Outside of generated scenarios, a crash never loses a response, a handler's message, or anything in a model with reliable links.
@@ -121,7 +127,19 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
   readonly cases?: SceneCases;
   /** For a case: false leaves it unattacked, so the opponent only judges its own run. */
   readonly attack?: boolean;
-  /** For the scene of an exercise with services: the requests and the limits from which the opponent generates further runs. */
+  /**
+   * For the scene of an exercise with services: the requests and the limits from which the opponent generates further runs.
+   * Most scenarios are small and random, and others push the limits to their maximum, alone and together.
+   * The opponent also aims at likely bugs:
+   *
+   * - Crowds, gaps and faults just exceed a number or a timer in the answer's code.
+   * - A fault holds up one customer while others race past.
+   * - Ids are long, out of order, or differ only in case or punctuation. Some scenarios cross midnight, or have extreme random numbers.
+   * - Customers come after the last fault, to test recovery.
+   *
+   * A scenario is judged once every customer has a result and the last fault is over. A failure counts only if it lasts until nothing more
+   * happens, or for 3,000 further events plus 60 per customer. A scenario that needs more than 6,000 events plus 60 per customer is discarded.
+   */
   readonly scenarios?: Scenarios;
   /** Whether the scene plays by itself when it comes into view. */
   readonly plays?: boolean;

@@ -41,7 +41,7 @@ export type TransitionSystem<State> = {
   decode?(code: readonly number[]): State;
 };
 
-/** How to exchange individuals. The search checks in every state that this commutes with `next`. */
+/** How to exchange individuals. The search checks in every state that this commutes with `next`, so it saves memory but no time. */
 export type Symmetry<State> = {
   /** The number of individuals, at most six. */
   readonly individuals: number;

@@ -32,7 +32,7 @@ export type Bounds<State> = {
 export type ExploreOptions<State> = SearchOptions & {
   /** The number of nodes ("A", "B", "C", ...) or their names. */
   readonly nodes: number | readonly NodeId[];
-  /** The assumptions. The exploration tries everything that they allow. */
+  /** The assumptions. The exploration tries everything that they allow, but refuses corruption without a checksum. */
   readonly model: SystemModel;
   /**
    * The handlers of Byzantine nodes, or `{ sends: [...] }` for a node that may send any of these messages to any node
@@ -60,12 +60,14 @@ export type ExploreOptions<State> = SearchOptions & {
   readonly bounds?: Bounds<State>;
   /**
    * Counts all renamings of the nodes in a state as one state. Every handler, property and monitor is checked under
-   * every renaming, and a symmetry that fails is refused. It cannot be combined with clients or liveness.
+   * every renaming, and a symmetry that fails is refused. With five nodes, that can take longer than the search. Symmetry
+   * cannot be combined with clients or liveness.
    */
   readonly symmetry?: NodeSymmetry<State>;
   /**
    * Whether to leave out orders of steps that no property can distinguish. The verdict and `unreached` stay the same.
-   * Fewer states are counted, and a counterexample may not be a shortest one. Default false.
+   * Fewer states are counted, and a counterexample may not be a shortest one. Default false. It combines with
+   * symmetry, but not with liveness or random walks, and reduces nothing in rounds or ticks.
    *
    * The search may start again, so `onProgress` may see the counts start over. It may also call handlers and properties
    * with events that cannot happen, and ignores their errors. `checked` says which steps could not be reduced.
