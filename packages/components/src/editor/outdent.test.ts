@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { spacesReplacedBy } from "./outdent.ts";
+import { planLineBreak, spacesReplacedBy } from "./outdent.ts";
 
 const brace = { inputType: "insertText", data: "}" } as InputEvent;
 
@@ -16,3 +16,26 @@ test.each([
 ])("a closing brace replaces the right number of spaces after %s", (_, text, spaces) =>
   expect(spacesReplacedBy(brace, text, text.length)).toBe(spaces),
 );
+
+test.each([
+  [")", "  show(\n    [a],\n    ", 2],
+  ["]", "show([\n  f(a[0]),\n  ", 2],
+  [")", "if (a) {\n  ", 0],
+])("%s moves left only to a bracket of its own kind: %j", (data, text, spaces) =>
+  expect(spacesReplacedBy({ inputType: "insertText", data }, text, text.length)).toBe(spaces),
+);
+
+test.each([
+  ["  a;|", "  a;\n  |"],
+  ["  if (a) {|", "  if (a) {\n    |"],
+  ["show( |", "show( \n  |"],
+  ["  a = [|];", "  a = [\n    |\n  ];"],
+  ["show({|);", "show({\n  |);"],
+  ["if (a) {\n|", "if (a) {\n\n|"],
+  ["a; // {|", "a; // {\n|"],
+  ["show(`{|", "show(`{\n|"],
+  ['show("a"|', 'show("a"\n|'],
+])("Enter at the bar of %j", (text, expected) => {
+  const [before, after] = text.split("|");
+  expect(before + planLineBreak(before, after).join("|") + after).toBe(expected);
+});

@@ -47,7 +47,7 @@ describe("typing", () => {
   test("a closing brace moves left to the line that it closes", async () => {
     await area.focus();
     await page.keyboard.press(end);
-    await page.keyboard.type('\nif (votes) {\n  if (votes) {\n  show("{", { votes }); // {\n}\n}');
+    await page.keyboard.type('\nif (votes) {\nif (votes) {\nshow("{", { votes }); // {\n}\n}');
     const typed = '\nif (votes) {\n  if (votes) {\n    show("{", { votes }); // {\n  }\n}';
     await expect.poll(async () => (await readCode(area)).slice(-typed.length)).toBe(typed);
   });
@@ -68,13 +68,13 @@ describe("typing", () => {
     await expect.poll(() => readCode(area)).toBe("if (votes) {\n  』");
   });
 
-  test("indents a new line like the one before, as one step to undo", { tags: "deep" }, async () => {
+  test("indents a new line after a brace, as one step to undo", { tags: "deep" }, async () => {
     await area.focus();
     await page.keyboard.press(end);
     await page.keyboard.type("\n  if (votes) {");
     await page.keyboard.press("Enter");
     await page.keyboard.type("x");
-    await expect.poll(() => readCode(area)).toMatch(/\n {2}if \(votes\) \{\n {2}x$/);
+    await expect.poll(() => readCode(area)).toMatch(/\n {2}if \(votes\) \{\n {4}x$/);
     await page.keyboard.press("ControlOrMeta+z");
     await page.keyboard.press("ControlOrMeta+z");
     await expect.poll(() => readCode(area)).not.toContain("{\n  ");

@@ -2,7 +2,7 @@
 import { historyKeymap, redo, standardKeymap } from "@codemirror/commands";
 import { type Extension, Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
-import { spacesReplacedBy } from "../outdent.ts";
+import { planLineBreak, spacesReplacedBy } from "../outdent.ts";
 
 export function handleTyping(onLeave: () => void): Extension {
   const leave = () => {
@@ -22,13 +22,17 @@ export function handleTyping(onLeave: () => void): Extension {
   ];
 }
 
-/** Repeats the indentation before the cursor. CodeMirror's `insertNewlineKeepIndent` would also repeat the spaces after it. */
+/** CodeMirror's own commands need a language, or would also repeat the spaces after the cursor. */
 function breakLine(view: EditorView): boolean {
   const { state } = view;
-  const { from } = state.selection.main;
-  const before = state.sliceDoc(state.doc.lineAt(from).from, from);
-  const indentation = before.slice(0, before.search(/\S|$/));
-  view.dispatch(state.replaceSelection(`\n${indentation}`), { scrollIntoView: true, userEvent: "input" });
+  const { from, to } = state.selection.main;
+  const [before, after] = planLineBreak(state.sliceDoc(0, from), state.sliceDoc(to, state.doc.lineAt(to).to));
+  view.dispatch({
+    changes: { from, to, insert: before + after },
+    selection: { anchor: from + before.length },
+    scrollIntoView: true,
+    userEvent: "input",
+  });
   return true;
 }
 
@@ -49,8 +53,8 @@ function insertLines({ inputType, data }: InputEvent, view: EditorView): boolean
 }
 
 function outdent(view: EditorView, from: number, to: number, data: string): boolean {
-  // An input method could no longer replace a brace that has moved.
-  if (from !== to || data !== "}" || view.composing) return false;
+  // An input method could no longer replace a bracket that has moved.
+  if (from !== to || view.composing) return false;
   const start = from - spacesReplacedBy({ inputType: "insertText", data }, view.state.doc.toString(), from);
   if (start === from) return false;
   view.dispatch({
