@@ -53,6 +53,8 @@ export const cellMessages = {
     earlierEdit: "Earlier edit",
     stop: "Stop",
     edit: "Edit",
+    undo: "Undo",
+    undoLabel: "Undo the last edit",
     done: "Done",
     workbench: "Workbench",
     openWorkbench: "Open in the workbench",

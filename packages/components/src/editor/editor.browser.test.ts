@@ -52,6 +52,36 @@ describe.each(Object.entries(readers))("in the %s editor", (kind, options) => {
     await expect.poll(() => cell.text()).not.toContain("2;");
   });
 
+  // Monaco indents only after lines that it has had the time to color, so each test case breaks the first line.
+  test.each([
+    ["  share(", "\n1", "  share(\n    1"],
+    ["  share([", "\n]", "  share([\n  ]"],
+    ["1; // {", "\n2", "1; // {\n2"],
+  ])("indents by the brackets of %j", async (line, typed, expected) => {
+    await cell.open();
+    await cell.write(line);
+    await page.keyboard.type(typed);
+    await expect.poll(() => cell.text()).toBe(expected);
+  });
+
+  test("Enter between two brackets puts the caret on a line between them", async () => {
+    await cell.open();
+    await cell.write("if (1) {}");
+    await page.keyboard.press("ArrowLeft");
+    await page.keyboard.type("\n2;");
+    await expect.poll(() => cell.text()).toBe("if (1) {\n  2;\n}");
+  });
+
+  test("the link of an error puts the caret at its column", async () => {
+    await cell.open();
+    await cell.write("1;\n  share(;");
+    await page.keyboard.press("ControlOrMeta+Enter");
+    await cell.root.getByRole("link", { name: "Line 2" }).first().click();
+    await expect.poll(() => editedCell(page)).toBe("use");
+    await page.keyboard.type("8)");
+    await expect.poll(() => cell.text()).toContain("1;\n  share(8);");
+  });
+
   test("Ctrl+Enter runs, Shift+Enter also moves to the next cell, and neither adds a line", async () => {
     await cell.open();
     await page.keyboard.press("ControlOrMeta+Enter");

@@ -1,8 +1,8 @@
-import { history } from "@codemirror/commands";
+import { history, undo } from "@codemirror/commands";
 import { Annotation, Compartment } from "@codemirror/state";
 import { EditorView, type ViewUpdate } from "@codemirror/view";
-import { toOffset } from "@lightcone/cells/patterns";
 import type { Editor, EditorKind, StepMark, View } from "../../ui/editor.ts";
+import { findCaretColumn } from "../caret.ts";
 import { showFrameAround } from "../frame.ts";
 import { holdLine } from "../hold-line.ts";
 import { fitsLabel, scrollToLine } from "../step-band.ts";
@@ -85,7 +85,9 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
       reveal(place) {
         show({ highlighted: place });
         if (place === null) return;
-        const offset = Math.min(toOffset(view.state.doc.toString(), place), view.state.doc.length);
+        const { doc } = view.state;
+        const { from, text } = doc.line(Math.min(Math.max(place.line, 1), doc.lines));
+        const offset = from + findCaretColumn(text, place.column) - 1;
         if (place.takesFocus) {
           select(offset);
           view.focus();
@@ -132,6 +134,13 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
     };
   },
 };
+
+/** Undoes the last edit in the light editor inside this element. */
+export function undoEdit(around: Element): void {
+  const element = around.querySelector<HTMLElement>(".lc-light");
+  const view = element && EditorView.findFromDOM(element);
+  if (view !== null) undo(view);
+}
 
 /** The distance from the top of the window to the line at an index. */
 function measureLineTop(view: EditorView, offset: number): number {

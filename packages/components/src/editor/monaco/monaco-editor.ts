@@ -8,6 +8,7 @@ import {
   type View,
   type WantedPlace,
 } from "../../ui/editor.ts";
+import { findCaretColumn } from "../caret.ts";
 import { showFrameAround } from "../frame.ts";
 import { holdLine } from "../hold-line.ts";
 import { spacesReplacedBy } from "../outdent.ts";
@@ -180,9 +181,9 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
       markStep: stepMarker(editor),
       reveal(place) {
         if (place === null) return revealed.clear();
-        const range = model.validateRange(
-          new monaco.Range(place.line, place.column, place.line, place.column),
-        );
+        const line = model.validatePosition({ lineNumber: place.line, column: 1 }).lineNumber;
+        const column = findCaretColumn(model.getLineContent(line), place.column);
+        const range = new monaco.Range(line, column, line, column);
         highlight(place);
         if (place.takesFocus) {
           editor.setSelection(range);

@@ -54,7 +54,7 @@ export function Bar(props: BarProps) {
               isQuiet={!isStopped && about.oldOutputMessage(state, id) === null}
             />
             {edited && cell.editing && <AttackButton id={id} onRepair={actions.onRepair} />}
-            <EditButton actions={actions} />
+            <EditButton actions={actions} isEditing={cell.editing} />
           </>
         )}
         <button

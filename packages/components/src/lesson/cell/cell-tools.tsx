@@ -1,3 +1,4 @@
+import { toTestId } from "@lightcone/cells/exercises";
 import { useContext, useState, type ReactNode, type RefObject } from "react";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useCellTitles } from "../../ui/page/cell-titles.ts";
@@ -6,6 +7,7 @@ import { closeHelp } from "../../ui/stuck/use-stuck.ts";
 import { isEdited, isOutdated } from "../../session/saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
 import type { Text } from "../../session/saved-work/versions.ts";
+import { runsCells, type Session } from "../../session/session.ts";
 import { Bar, type BarProps } from "./bar.tsx";
 import { CellPanel, Notices, UsedAnswers } from "./notices.tsx";
 
@@ -18,6 +20,7 @@ export function useCellTools(id: string, root: RefObject<HTMLElement | null>) {
   const focus = (selector: string) => root.current?.querySelector<HTMLElement>(selector)?.focus();
   const choose = (text: Text) => session.savedWork.choose(id, text);
   const reset = () => {
+    stopRuns(session, id); // otherwise the result of the edit would appear under the lesson's code
     choose({ source: cell.original, original: cell.original });
     closeHelp(id);
   };
@@ -26,6 +29,15 @@ export function useCellTools(id: string, root: RefObject<HTMLElement | null>) {
     compare: isEdited(cell) ? () => setPanel({ kind: "compare" }) : null,
   };
   return { id, name, versions, panel, setPanel, focus, choose };
+}
+
+/** Stops the run of a cell, or the check of an answer. A lab has only one answer. */
+function stopRuns(session: Session, id: string): void {
+  if (!runsCells(session)) return session.stop();
+  for (const each of [id, toTestId(id)]) {
+    const run = session.store.get().cells[each]?.run;
+    if (run?.phase === "running" && !run.isAutomatic) session.stopRun(each);
+  }
 }
 
 type CellToolsProps = ReturnType<typeof useCellTools> &

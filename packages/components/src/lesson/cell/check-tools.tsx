@@ -1,5 +1,6 @@
 import { exerciseMessages } from "@lightcone/base";
 import { type ReactNode, useState } from "react";
+import { useCourseCode } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StuckButton } from "../../ui/stuck/stuck.tsx";
 import { useStuck } from "../../ui/stuck/use-stuck.ts";
@@ -20,15 +21,16 @@ type CheckToolsProps = {
 /** The bar and the panels below code that the reader checks, in an exercise or a second round. */
 export function CheckTools({ tools, actions, help }: CheckToolsProps) {
   const t = useMessages(exerciseMessages);
+  const { state } = useCourseCode(tools.id);
   const [isStuck, setStuck] = useStuck(tools.id);
   const [note, setNote] = useState<ReactNode>(null);
   const bar = (
     <div className="lc-bar">
       <RunButton actions={actions} label={t.node("check")} />
-      <EditButton actions={actions} />
+      <EditButton actions={actions} isEditing={state.cells[tools.id]!.editing} />
       {help !== null && <StuckButton isOpen={isStuck} setOpen={setStuck} />}
       <div className="lc-answer-tools">
-        <SavedMark id={tools.id} />
+        <SavedMark id={tools.id} mentionsVersions />
         <MoreButton {...tools} recorded={null} actions={actions} onPanel={tools.setPanel} onNote={setNote} />
         <DoneButton actions={actions} />
       </div>

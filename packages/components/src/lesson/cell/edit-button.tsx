@@ -1,18 +1,40 @@
 import { cellMessages } from "@lightcone/base";
+import type { ComponentProps } from "react";
+import { undoEdit } from "../../editor/light/light-editor.ts";
+import { useMedia } from "../../ui/use-media.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import type { CellActions } from "./cell-keys.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
 type Props = { readonly actions: Pick<CellActions, "edit" | "close"> };
 
-/** It stays while the editor is open. If it vanished as the editor takes the focus, Orca would treat typed letters as commands. */
-export function EditButton({ actions }: Props) {
+/**
+ * It stays while the editor is open, and is then Undo on a touch screen. If its element vanished as the editor takes the focus,
+ * Orca would treat typed letters as commands.
+ */
+export function EditButton({ actions, isEditing }: Props & { readonly isEditing: boolean }) {
   const t = useMessages(cellMessages);
+  const isHydrated = useIsHydrated();
+  const undo = useUndoButton();
+  if (undo !== null && isEditing) return <button type="button" {...undo} />;
   return (
-    <button type="button" className="lc-button lc-edit" disabled={!useIsHydrated()} onClick={actions.edit}>
+    <button type="button" className="lc-button lc-edit" disabled={!isHydrated} onClick={actions.edit}>
       {t.node("edit")}
     </button>
   );
+}
+
+/** The props of Undo, because few on-screen keyboards have a key for it. Null without a touch screen. */
+export function useUndoButton(): ComponentProps<"button"> | null {
+  const t = useMessages(cellMessages);
+  if (!useMedia("(pointer: coarse)")) return null;
+  return {
+    className: "lc-button lc-undo",
+    ...t.label("undoLabel"), // a game beside the code has an Undo of its own
+    children: t.node("undo"),
+    onMouseDown: (event) => event.preventDefault(), // the editor keeps the focus, and so the keyboard stays open
+    onClick: ({ currentTarget }) => undoEdit(currentTarget.closest(".lc-program, .lc-workbench")!),
+  };
 }
 
 /** The style sheet shows this button only while the code is beside its result. */

@@ -3,7 +3,10 @@ import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 
-type PlaceProps = { readonly error: Pick<CellError, "cell" | "line">; readonly cell: string };
+type PlaceProps = {
+  readonly error: Pick<CellError, "cell" | "line"> & Partial<Pick<CellError, "column">>;
+  readonly cell: string;
+};
 
 /** The link to the line of an error, before its message. */
 export function Place({ error, cell }: PlaceProps) {
@@ -14,7 +17,7 @@ export function Place({ error, cell }: PlaceProps) {
   const place = error.cell === cell ? `Line ${line}` : elsewhere;
   return (
     <b>
-      <LineLink cell={error.cell} line={line}>
+      <LineLink cell={error.cell} line={line} column={error.column}>
         {place}
       </LineLink>
       :{" "}

@@ -19,7 +19,12 @@ import { WithLinks } from "../../ui/page/with-links.tsx";
 import { Place } from "./error-place.tsx";
 import { PythonGuide } from "../../ui/stuck/python-guide.tsx";
 
-type Problem = { readonly cell: string; readonly line: number; readonly message: string };
+type Problem = {
+  readonly cell: string;
+  readonly line: number;
+  readonly column?: number | null;
+  readonly message: string;
+};
 
 const mostShown = 5;
 
@@ -39,7 +44,7 @@ export function ProblemList({ title, problems, cell }: ProblemListProps) {
       <ul>
         {problems.slice(0, mostShown).map((problem, place) => (
           <li key={place}>
-            <LineLink cell={problem.cell} line={problem.line}>
+            <LineLink cell={problem.cell} line={problem.line} column={problem.column}>
               Line {problem.line}
               {problem.cell !== cell && ` of ${cellName(cells, problem.cell, cell)}`}
             </LineLink>

@@ -1,6 +1,8 @@
 /** An exercise in its workbench, and as the target of links. */
 import type { Locator, Page } from "@playwright/test";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { readers } from "../../../test/in-editor.ts";
+import { readCode } from "../../../test/read-code.ts";
 import { openLesson, setStage, showNew, type Stage } from "../../../test/stage.ts";
 import { fragmentOf } from "../../session/carried-work.ts";
 
@@ -119,6 +121,66 @@ test("beside a result, the solution hides nothing of the task, and Reset closes 
   await button("More actions for Twice").click();
   await page.getByRole("menuitem", { name: "Reset to the starter" }).click();
   await expect.poll(() => page.locator(".lc-stuck").count()).toBe(0);
+});
+
+test("Reset stops a check, and says where the edit is", async () => {
+  await showNew(page);
+  await button("Edit").click();
+  await page.locator(".lc-light-input").fill("const double = 1;\nfor (;;) {}");
+  await page.locator(".lc-run").click();
+  await button("Stop").waitFor();
+  await button("More actions for Twice").click();
+  await page.getByRole("menuitem", { name: "Reset to the starter" }).click();
+  await page.getByText("Your edit is under More").waitFor();
+  expect(await button("Stop").count()).toBe(0);
+});
+
+describe("on a phone", () => {
+  let phone: Page;
+  beforeAll(async () => {
+    ({ page: phone } = await openLesson(await stage.reader(readers.light)));
+  });
+  const hasFocus = (element: Locator) => element.evaluate((each) => each === document.activeElement);
+  async function openWorkbench() {
+    await showNew(phone);
+    await phone.getByRole("button", { name: "More actions for Twice" }).tap();
+    await phone.getByRole("menuitem", { name: "Open in the workbench" }).tap();
+    await phone.getByRole("tab", { name: "Code" }).tap();
+    return phone.getByRole("dialog");
+  }
+  async function expectUndoIn(part: Locator) {
+    const editor = part.locator(".lc-light-input");
+    await editor.selectText();
+    await editor.press("Backspace");
+    await expect.poll(() => readCode(editor)).toBe("");
+    await part.getByRole("button", { name: "Undo the last edit" }).tap();
+    await expect.poll(() => readCode(editor)).toContain("double(3)");
+    expect(await hasFocus(editor)).toBe(true);
+  }
+
+  test("Edit becomes Undo, which leaves the focus in the editor", async () => {
+    await showNew(phone);
+    const button = (await phone.getByRole("button", { name: "Edit", exact: true }).elementHandle())!;
+    await button.tap();
+    await expectUndoIn(phone.locator(".lc-exercise"));
+    expect(await button.textContent(), "Orca needs the button that had the focus").toBe("Undo");
+  });
+
+  test("a workbench has Undo too", async () => expectUndoIn(await openWorkbench()));
+
+  test("only in a short window does the editor of a workbench grow while it has the focus", async () => {
+    const workbench = await openWorkbench();
+    const editor = workbench.locator(".lc-editor");
+    const tall = await editor.boundingBox();
+    await editor.tap();
+    expect(await editor.boundingBox()).toEqual(tall);
+
+    await phone.setViewportSize({ width: 360, height: 400 });
+    await expect.poll(async () => (await editor.boundingBox())!.height).toBeGreaterThan(260);
+    await workbench.getByRole("button", { name: "Check" }).tap();
+    expect(await workbench.getByRole("tab", { selected: true }).textContent()).toBe("Result");
+    expect(await hasFocus(workbench.locator(".lc-light-input"))).toBe(false);
+  });
 });
 
 test("the receipt of a solved exercise is in its menu", async () => {

@@ -238,10 +238,11 @@ function spokenError({ kind, cell, line, message, hint }: CellError, id: string,
 }
 
 function ErrorLine({
-  error: { kind, cell, line, message, detail },
+  error: { kind, cell, line, column, message, detail },
   id,
 }: {
-  readonly error: Pick<CellError, "kind" | "cell" | "line" | "message" | "detail">;
+  readonly error: Pick<CellError, "kind" | "cell" | "line" | "message" | "detail"> &
+    Partial<Pick<CellError, "column">>;
   readonly id: string;
 }) {
   const t = useMessages(verdictMessages);
@@ -256,7 +257,7 @@ function ErrorLine({
   const place = `${cell === id ? "Your code" : `In ${name}`}${line === null ? "" : `, line ${line}`}`;
   return (
     <>
-      <LineLink cell={cell} line={line}>
+      <LineLink cell={cell} line={line} column={column}>
         {place}
       </LineLink>
       : <WithLinks text={message} here={id} />

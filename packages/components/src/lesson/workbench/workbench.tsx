@@ -4,6 +4,7 @@ import { handlerOf, type Execution } from "@lightcone/diagrams/executions";
 import { useCallback, useEffect, useRef, useState, type MouseEvent, type ReactNode } from "react";
 import { AttackButton } from "../cell/attack-button.tsx";
 import { onCellKeyCapture } from "../cell/cell-keys.ts";
+import { useUndoButton } from "../cell/edit-button.tsx";
 import { RunButton } from "../cell/run-button.tsx";
 import { useLineLinks } from "../../ui/page/show-line.ts";
 import { OnSelectContext } from "../../figures/selection.ts";
@@ -72,6 +73,8 @@ export function Workbench({
     show("task");
   }
   useEffect(() => fitAboveKeyboard(root.current!), []);
+  useEffect(() => delayFocusOfTaps(root.current!), []);
+  const undo = useUndoButton();
   const resultPane = useRef<HTMLDivElement>(null);
 
   const showCode = (id: string, wanted: WantedPlace | null = null) => {
@@ -115,6 +118,7 @@ export function Workbench({
     >
       <div className="lc-workbench-head">
         <div className="lc-workbench-title">{title}</div>
+        {undo !== null && <button type="button" {...undo} />}
         <RunButton actions={actions} label={action.label} />
         {onGame && isEdited(state.cells[edited]!) && (
           <AttackButton
@@ -184,5 +188,23 @@ function fitAboveKeyboard(workbench: HTMLElement): () => void {
   const ended = new AbortController();
   view.addEventListener("resize", fit, { signal: ended.signal });
   view.addEventListener("scroll", fit, { signal: ended.signal });
+  return () => ended.abort();
+}
+
+/**
+ * In a short window, the top line and the tabs move when the editor loses the focus, and a tap would miss its button. So they take
+ * the focus only with the click. Returns a function that ends this.
+ */
+function delayFocusOfTaps(workbench: HTMLElement): () => void {
+  const findButton = ({ target }: Event) =>
+    matchMedia("(pointer: coarse)").matches && document.activeElement?.closest(".lc-editor")
+      ? (target as Element).closest<HTMLElement>(
+          ".lc-workbench-head button:not(.lc-undo), .lc-workbench-tabs button",
+        )
+      : null;
+  const ended = new AbortController();
+  const listening = { capture: true, signal: ended.signal };
+  workbench.addEventListener("mousedown", (event) => findButton(event) && event.preventDefault(), listening);
+  workbench.addEventListener("click", (event) => findButton(event)?.focus(), listening);
   return () => ended.abort();
 }

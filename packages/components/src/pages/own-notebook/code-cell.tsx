@@ -80,7 +80,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
           <div className="lc-bar">
             <RunButton actions={actions} />
             {cell.editing && <AttackButton id={id} />}
-            <EditButton actions={actions} />
+            <EditButton actions={actions} isEditing={cell.editing} />
             {shareCell !== null &&
               menu([
                 { label: "Title, seed and budget", onChoose: () => setSettings(true) },

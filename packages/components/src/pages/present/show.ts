@@ -1,4 +1,5 @@
 /** A running presentation: where it is, how it moves, and how it follows the window, the address and live cells. */
+import { editorField } from "../../ui/editor.ts";
 import { liveEvent } from "../../figures/player/context.ts";
 import { addressOf, placeAt } from "./address.ts";
 import { isExercise, withCode } from "./exercises.ts";
@@ -110,8 +111,11 @@ export function startShow(
     if (current().view === "exercise") openAnswer();
   }
   function openAnswer(): void {
+    const exercise = current().blocks[0]!;
+    const field = exercise.querySelector<HTMLElement>(editorField);
+    if (field !== null) return field.focus();
     // An editor takes the focus only if the focus is near it.
-    const edit = current().blocks[0]!.querySelector<HTMLElement>(".lc-edit")!;
+    const edit = exercise.querySelector<HTMLElement>(".lc-edit")!;
     edit.focus();
     edit.click();
   }
