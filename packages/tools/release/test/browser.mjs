@@ -55,7 +55,8 @@ export async function beginCourse(page) {
 /** Moves the slider of that lesson, and waits for an output that was not recorded. @param {Page} page */
 export async function moveSlider(page) {
   await page.getByRole("slider", { name: "patience" }).fill("30");
-  await page.locator("#cell-conversation .lc-scene-caption", { hasText: "Questions from Ada: 4" }).waitFor();
+  const hasText = /Questions from Ada: 4|Ada asks 4 times/; // an upgraded course has the words of its release
+  await page.locator("#cell-conversation .lc-scene-caption", { hasText }).waitFor();
 }
 
 /** Uses a new course as its first reader would. @param {string} url */
