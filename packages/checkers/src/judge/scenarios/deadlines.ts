@@ -1,6 +1,6 @@
-/** Judges the protocol's `eventually` properties. Their time begins when the faults end. */
+/** Judges the protocol's `eventually` properties. Their time begins when the faults end, and again when the clients have been served. */
 import { type Meter, type Run, simulate } from "@lightcone/simulation";
-import { type AnyProtocol, surroundingsOf, withSurroundings } from "@lightcone/simulation/parts";
+import { type AnyProtocol, scriptOf, surroundingsOf, withSurroundings } from "@lightcone/simulation/parts";
 import type { FullScenario } from "./options.ts";
 import { lastingUntil, type Trial, withLateFaults } from "./trial.ts";
 
@@ -41,22 +41,38 @@ function playToDeadlines(
     run: simulate(version as never, { ...trial.options, trace }, meter),
   });
   if (!protocol.eventually || progress === false) return play(withoutDeadlines(protocol), planned);
+  const { eventually } = protocol;
+  const playFrom = (fromMs: number): Played => {
+    const goals = Object.entries(eventually).map(([name, goal]) => {
+      const afterMs = Math.max(goal.afterMs ?? 0, fromMs);
+      // A property that was written for `explore` has no deadline.
+      return [name, { ...goal, afterMs, withinMs: goal.withinMs ?? planned.recoverMs }] as const;
+    });
+    const judged = { ...protocol, eventually: Object.fromEntries(goals) };
+    const first = play(judged, planned);
+    const { missingAssumptions, undecided, violations, endedBy } = first.run;
+    if (missingAssumptions.length > 0) return play(withoutDeadlines(protocol), planned);
+    if (untilMs !== undefined || violations.length > 0 || endedBy !== "time") return first;
+    const ends = goals
+      .flatMap(([name, { afterMs, withinMs }]) => (undecided.includes(name) ? [afterMs + withinMs] : []))
+      .filter((endMs) => endMs <= latestEndMs + (planned.stallMs === undefined ? 0 : planned.calmAtMs));
+    return ends.length === 0 ? first : play(judged, lastingUntil(planned, Math.max(...ends)));
+  };
   // A node that restarts at the last moment of the faults still has its old state then.
-  const fromMs = planned.calmAtMs > 0 ? planned.calmAtMs + 1 : 0;
-  const goals = Object.entries(protocol.eventually).map(([name, goal]) => {
-    const afterMs = Math.max(goal.afterMs ?? 0, fromMs);
-    // A property that was written for `explore` has no deadline.
-    return [name, { ...goal, afterMs, withinMs: goal.withinMs ?? planned.recoverMs }] as const;
-  });
-  const judged = { ...protocol, eventually: Object.fromEntries(goals) };
-  const first = play(judged, planned);
-  const { missingAssumptions, undecided, violations, endedBy } = first.run;
-  if (missingAssumptions.length > 0) return play(withoutDeadlines(protocol), planned);
-  if (untilMs !== undefined || violations.length > 0 || endedBy !== "time") return first;
-  const ends = goals
-    .flatMap(([name, { afterMs, withinMs }]) => (undecided.includes(name) ? [afterMs + withinMs] : []))
-    .filter((endMs) => endMs <= latestEndMs + (planned.stallMs === undefined ? 0 : planned.calmAtMs));
-  return ends.length === 0 ? first : play(judged, lastingUntil(planned, Math.max(...ends)));
+  const calmMs = planned.calmAtMs > 0 ? planned.calmAtMs + 1 : 0;
+  const afterFaults = playFrom(calmMs);
+  const { run } = afterFaults;
+  if (run.violations.length > 0 || run.exception || run.missingAssumptions.length > 0) return afterFaults;
+  // A property such as "no order stays pending" is also true before any request has arrived.
+  const servedMs = findServedMs(run, planned);
+  return servedMs > calmMs ? playFrom(servedMs) : afterFaults;
+}
+
+/** Just after the last result of a script, or after the first result of generated clients, which may never stop. 0 without a result. */
+function findServedMs({ history }: Run, { options: { workload } }: Trial): number {
+  const results = history.filter(({ kind }) => kind !== "invoke");
+  const result = workload && scriptOf(workload) ? results.at(-1) : results[0];
+  return result ? Math.floor(result.at / 1000) + 1 : 0;
 }
 
 /** The first missed deadline. It does not count if a debugger has added later faults. */

@@ -1,5 +1,5 @@
 /** A scenario must judge the requests and faults of its script, however late they come. */
-import { defineProtocol, drop, effects, scripted } from "@lightcone/simulation";
+import { closedLoop, defineProtocol, drop, effects, scripted } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { judgmentText, testService } from "../index.ts";
 
@@ -45,4 +45,34 @@ test("the time of an eventually property begins after a fault that strikes late"
   expect(judge(agreeing, timesMs).passes).toBe(true);
   const text = judgmentText(judge(agreeing, timesMs, { faults: [drop("A", "B", { nth: 2 })] }));
   expect(text).toContain("“the counts agree” is never true between 4");
+});
+
+/** Never finishes a request after the first `finished` ones. */
+const stuckAfter = (finished) =>
+  counterWith({
+    eventually: { "nothing stays pending": { withinMs: 1_000, holds: ([a]) => a.state.count <= finished } },
+  });
+
+test.each([
+  [[0], 0],
+  [[6_000], 0],
+  [[10, 6_000], 1],
+])("an eventually property must hold again after a script with requests at %j ms", (timesMs, finished) => {
+  expect(judge(stuckAfter(timesMs.length), timesMs).passes).toBe(true);
+  expect(judgmentText(judge(stuckAfter(finished), timesMs))).toContain(
+    "“nothing stays pending” is never true",
+  );
+});
+
+test("without faults, an eventually property must hold again after the first result of generated clients", () => {
+  const workload = closedLoop({ clients: 1, operations: 50, mix: [{ operation: { f: "add" } }] });
+  const text = judgmentText(judge(stuckAfter(0), [], { workload }));
+  expect(text).toContain("“nothing stays pending” is never true");
+});
+
+test("a late script does not postpone the first deadline", () => {
+  const slow = counterWith({
+    eventually: { counted: { withinMs: 1_000, holds: ([a]) => a.state.count > 0 } },
+  });
+  expect(judgmentText(judge(slow, [6_000]))).toContain("between 0 ms and its deadline at 1000 ms");
 });
