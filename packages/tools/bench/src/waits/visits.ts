@@ -87,11 +87,10 @@ function run({ slug, part, replacement }: RunEdit): Visit {
     if (!part.test(source)) throw new Error(`The first cell does not contain ${part}.`);
     const codeButton = cell.locator("[data-do=code]");
     if ((await codeButton.count()) > 0) await codeButton.click();
-    const editButton = editButtonOf(cell);
-    await editButton.click();
+    await editButtonOf(cell).click();
     await page.waitForTimeout(readingMs);
     return timeMoves(reader, async (move) => {
-      await editButton.dispatchEvent("click"); // the button is hidden while the code is beside its scene
+      await cell.getByRole("textbox").first().focus();
       // A figure would follow code that has run before without a click, so each version is new.
       await paste(reader, `${source.replace(part, replacement(move))} // ${move}`);
       const button = cell.locator(".lc-run");
