@@ -12,6 +12,12 @@ export function changesOf({ events, states }: Execution, event: number): Change[
   return before === null || before === after ? [] : differences("", states[before], states[after], 2);
 }
 
+/** The changes one level deeper. Null unless the part is a list or a record both before and after. */
+export function splitChange({ path, before, after }: Change): Change[] | null {
+  const parts = differences(path, before, after, 1);
+  return parts[0]?.path === path ? null : parts;
+}
+
 function differences(path: string, before: Part, after: Part, depth: number): Change[] {
   if (before === after) return [];
   const areLists = Array.isArray(before) && Array.isArray(after);

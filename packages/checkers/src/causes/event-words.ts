@@ -1,12 +1,14 @@
 import type { Execution, ExecutionEnvelope, Value } from "@lightcone/simulation";
 import { resumedAtIn } from "@lightcone/simulation/parts";
 import { firingWords, messageWords, ms, proxyWords, sideWords } from "../shrink/story/words.ts";
-import { type Change, changesOf } from "./changes.ts";
+import { type Change, changesOf, splitChange } from "./changes.ts";
 import { isLost } from "./missed-messages.ts";
 import { participantName } from "./participant-name.ts";
 import { isAtService, isFact } from "./async-events.ts";
 
 const mostChanges = 3;
+/** In characters. A change shows two values in one line, so each gets less room than a new value or a message. */
+const longest = { changed: 44, single: 110, word: 24 };
 /** A message that took at least this long, in microseconds, is told with the time of its sending. */
 export const late = 50_000;
 
@@ -36,6 +38,7 @@ export function changesWords(execution: Execution, event: number): string {
   const isClient = execution.events[event]!.node >= execution.nodes.length - execution.clients;
   const changes = (isClient ? [] : changesOf(execution, event))
     .filter((change) => !isAtService(execution, event) || isFact(change))
+    .flatMap(narrowChange)
     .sort((a, b) => rankOf(a) - rankOf(b));
   const told = changes.slice(0, mostChanges).map(changeWords);
   if (changes.length > mostChanges) told.push(`and ${changes.length - mostChanges} more`);
@@ -104,7 +107,7 @@ function happening(execution: Execution, event: number): string {
   if (kind === "timer") return firingWords(execution, events[event]!);
   if (kind !== "message") return `${nodes[node]} ${verbs[kind]}`;
   const { from, message, sentAt, isCopy } = envelopes[envelope!]!;
-  const what = `${isCopy ? "a duplicate of " : ""}${shortened(spaced(messageWords(messages[message]!)), 110)}`;
+  const what = `${isCopy ? "a duplicate of " : ""}${shortened(spaced(messageWords(messages[message]!)), longest.single)}`;
   return `${nodes[node]} receives ${what} from ${nodes[from]}${at - sentAt >= late ? ` (sent at ${ms(sentAt)})` : ""}${proxyWords(execution, events[event]!)}`;
 }
 
@@ -130,12 +133,29 @@ function sending(execution: Execution, event: number): string {
 const rankOf = ({ path, after }: Change): number =>
   (/[.[]/.test(path) ? 1 : 0) + (typeof after === "object" && after ? 2 : 0);
 
-function changeWords({ path, before, after }: Change): string {
-  if (after === undefined) return `${path} is removed`;
-  return before === undefined ? `${path} = ${brief(after)}` : `${path} ${brief(before)} → ${brief(after)}`;
+/** Replaces a change of a long value by the changes of its parts, because a cut could hide them. */
+function narrowChange(change: Change): Change[] {
+  const isLong = (value: Value | undefined) =>
+    value !== undefined && printValue(value).length > longest.changed;
+  const parts = isLong(change.before) || isLong(change.after) ? splitChange(change) : null;
+  return parts?.flatMap(narrowChange) ?? [change];
 }
 
-const brief = (value: Value): string => shortened(spaced(JSON.stringify(value)), 44);
+function changeWords({ path, before, after }: Change): string {
+  if (after === undefined) return `${path} is removed`;
+  if (before === undefined) return `${path} = ${shortened(printValue(after), longest.single)}`;
+  return `${path} ${contrast(printValue(before), printValue(after))}`;
+}
+
+/** Two texts that differ only in their middle are shown from shortly before their first difference. */
+function contrast(before: string, after: string): string {
+  const cut = (text: string) => shortened(text, longest.changed);
+  if (cut(before) !== cut(after)) return `${cut(before)} → ${cut(after)}`;
+  const start = before.split("").findIndex((unit, i) => unit !== after[i]) - 8;
+  return [before, after].map((text) => cut(`${text[0]}…${text.slice(start)}`)).join(" → ");
+}
+
+const printValue = (value: Value): string => spaced(JSON.stringify(value));
 
 /** JSON without quotes around simple keys, and with spaces at which a line can break. A request's path stays as it is. */
 export const spaced = (json: string): string =>
@@ -143,6 +163,16 @@ export const spaced = (json: string): string =>
     key !== undefined ? `${key}: ` : token.length === 1 ? `${token} ` : token,
   );
 
-/** Keeps both ends, because values often grow at their end. */
-export const shortened = (text: string, length: number): string =>
-  text.length <= length ? text : `${text.slice(0, length / 2)}…${text.slice(1 - length / 2)}`;
+/** Keeps both ends, because values often grow at their end. A short string at the cut stays whole, even if that exceeds `length`. */
+export function shortened(text: string, length: number): string {
+  if (text.length <= length) return text;
+  let headEnd = length / 2;
+  let tailStart = text.length + 1 - length / 2;
+  for (const { 0: literal, index: start } of text.matchAll(/"(?:[^"\\]|\\.)*"/g)) {
+    if (literal.length > longest.word) continue;
+    const end = start + literal.length;
+    if (start < headEnd && headEnd < end) headEnd = end;
+    if (start < tailStart && tailStart < end) tailStart = start;
+  }
+  return tailStart - headEnd <= ", ".length ? text : `${text.slice(0, headEnd)}…${text.slice(tailStart)}`;
+}
