@@ -9,10 +9,11 @@ import { hasTooLargeHeaders, methods } from "./http-limits.ts";
 import { type Clients, type Incoming, locationOf, redirected } from "./operations.ts";
 import { isBug, type Process, wordsOf } from "./process.ts";
 import { behind } from "./stand-ins.ts";
+import { adviceOnHandler, createContext, startService } from "./start.ts";
 import type { Handler, ServiceContext } from "./types.ts";
 import { AbortController, AbortSignal, releasedWordsOf } from "./web/abort.ts";
 import { deferSignal, Request, Response } from "./web/messages.ts";
-import { SimulatedPromise } from "./web/promise.ts";
+import type { SimulatedPromise } from "./web/promise.ts";
 import { MOST_REDIRECTS } from "./web/redirects.ts";
 import { URL } from "./web/url.ts";
 import { contentOf, receivedRequest } from "./wire.ts";
@@ -29,17 +30,13 @@ export class Server {
   constructor(process: Process, clients: Clients) {
     this.process = process;
     this.clients = clients;
-    this.context = Object.freeze({
+    this.context = createContext({
       self: process.name,
       peers: process.context.peers,
       store: process.disk.store,
       report: createReport(process.reports),
     });
-    this.started = SimulatedPromise.resolve(process.service.call(undefined, this.context));
-    // A failed start is not the error of a request that has waited for it.
-    SimulatedPromise.watch(this.started, (outcome, reason) => {
-      if (outcome === "rejected") process.rejections.set(this, { reason, site: process.site });
-    });
+    this.started = startService(process, this.context);
   }
 
   answer(call: Call, from: string): void {
@@ -169,6 +166,8 @@ export class Server {
     if (typeof started === "function") return started as Handler;
     const { fetch } = Object(started) as { fetch?: Handler };
     if (typeof fetch === "function") return fetch.bind(started);
+    if (behind(started) instanceof Response)
+      this.process.fail(`the service has returned a Response instead of a handler. ${adviceOnHandler}`, null);
     return this.process.fail(
       "a request has arrived, but the service has returned no handler. End it with: return async (request) => Response.json(…).",
     );

@@ -239,6 +239,27 @@ describe("a mistake names the user's file and line", () => {
     );
   });
 
+  it.each([
+    "async function api(req: Request) { const { user } = await req.json(); return Response.json(user); }",
+    "function api({ url }: Request) { return new Response(new URL(url).pathname); }",
+    'async function api(req: Request) { await 1; return new Response(req.headers.get("user")); }',
+    "async function api(req: Request) { try { await req.text(); } catch { return new Response(); } }",
+    'function api() { return new Response("hello"); }',
+  ])("a handler in place of the function that returns it: %s", async (handler) => {
+    const api = await loadService(project(`export ${handler}`), { export: "api" });
+    const mix = [{ operation: { method: "POST", path: "/seats" } }];
+    const judgment = testService(defineServices({ api }), { nodes: ["api1"], specification: null, mix });
+    expect(judgmentText(judgment)).toContain("export const api = () => handler");
+  });
+
+  it("no advice about handlers for a start that has a default url, or another error", async () => {
+    const start = (code) => loadService(project(`export default ${code}`));
+    const app = await start('({ report, url = "http://db" }) => report({ url });');
+    expect(lastStates({ app }).app.url).toBe("http://db");
+    const broken = await start("({ store }) => store.read();");
+    expect(() => lastStates({ app: broken })).toThrow(/^(?!.*handler).*store.read is not a function/);
+  });
+
   it("wrong arguments", async () => {
     await expect(loadService(join(folder, "no such.ts"))).rejects.toThrow(/finds no file .*no such\.ts/);
     await expect(loadService({ fetch() {} })).rejects.toThrow("needs the path or the URL of a module");
