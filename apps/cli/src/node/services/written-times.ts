@@ -10,8 +10,29 @@ const NAMES_OF_SECONDS = /sec(?:ond|s?\b)|_s\b|ttl|expir|(?<!re)lease|max[-_]?ag
 const NAMES_OF_MINUTES = /minute|_mins?\b|mins\b/i;
 const NAMES_OF_MILLISECONDS = /Ms\b|_MS\b|\bms\b|illis/;
 
+const STATUS = String.raw`\bstatus(?:Code)?\b`;
+const PATH_TO_STATUS = String.raw`(?:[\w$]+\??\.)*${STATUS}(?!\??\.)`;
+const COMPARISON = String.raw`(?:[!=]==?|[<>]=?)`;
+/** From 100 to 599, and not the beginning of a longer number or of a calculation. */
+const CODE = String.raw`\b[1-5]\d\d(?![\w.]|\s*[-+*/])`;
+
+/** The places where a number can only be an HTTP status. In doubt it stays a time, because a lost time shortens the stalls. */
+const STATUSES = new RegExp(
+  [
+    String.raw`(?<=[{,]\s*"?${STATUS}"?: )${CODE}`, // { status: 502 }
+    String.raw`(?<=[{,]\s*"?${STATUS}"?: [^,;?\n{}()]+ \? )${CODE} : ${CODE}`, // { status: isSaved ? 201 : 502 }
+    String.raw`(?<=${STATUS}(?: ${COMPARISON} | = |\())${CODE}`, // status >= 500, error.status = 502, c.status(502)
+    String.raw`${CODE}(?= ${COMPARISON} ${PATH_TO_STATUS})`, // 500 <= response.status
+    String.raw`(?<=\[)${CODE}(?:, ${CODE})*(?=\]\.includes\(${PATH_TO_STATUS}\))`, // [502, 503].includes(status)
+  ]
+    .map((place) => String.raw`(?=\d)${place}`) // looking behind at every character would be slow
+    .join("|"),
+  "g",
+);
+
 /** The possible times in milliseconds, in the user's own code and in its environment. */
-export function listWrittenTimes(code: string, env: Readonly<Record<string, string>>): number[] {
+export function listWrittenTimes(source: string, env: Readonly<Record<string, string>>): number[] {
+  const code = source.replace(STATUSES, "status");
   const settings = Object.entries(env).map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
   const lines = [...code.split("\n"), ...settings];
   return [...new Set([...listNumbers(code), ...lines.flatMap(listTimesInLine)])];
