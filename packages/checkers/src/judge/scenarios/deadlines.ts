@@ -4,7 +4,7 @@ import { type AnyProtocol, scriptOf, surroundingsOf, withSurroundings } from "@l
 import type { FullScenario } from "./options.ts";
 import { lastingUntil, type Trial, withLateFaults } from "./trial.ts";
 
-/** A property with a later deadline stays undecided, unless it holds in time or `untilMs` reaches it. */
+/** A property with a later deadline stays undecided, unless it holds in time or `untilMs` reaches it. A stall and the wait for a result do not count. */
 const latestEndMs = 120_000;
 
 export const withoutDeadlines = ({ eventually: _, ...protocol }: AnyProtocol): AnyProtocol => protocol;
@@ -42,36 +42,48 @@ function playToDeadlines(
   });
   if (!protocol.eventually || progress === false) return play(withoutDeadlines(protocol), planned);
   const { eventually } = protocol;
-  const playFrom = (fromMs: number): Played => {
+  const playFrom = (fromMs: number, trial: Trial, latestMs: number): Played => {
     const goals = Object.entries(eventually).map(([name, goal]) => {
       const afterMs = Math.max(goal.afterMs ?? 0, fromMs);
       // A property that was written for `explore` has no deadline.
       return [name, { ...goal, afterMs, withinMs: goal.withinMs ?? planned.recoverMs }] as const;
     });
     const judged = { ...protocol, eventually: Object.fromEntries(goals) };
-    const first = play(judged, planned);
+    const first = play(judged, trial);
     const { missingAssumptions, undecided, violations, endedBy } = first.run;
     if (missingAssumptions.length > 0) return play(withoutDeadlines(protocol), planned);
     if (untilMs !== undefined || violations.length > 0 || endedBy !== "time") return first;
     const ends = goals
       .flatMap(([name, { afterMs, withinMs }]) => (undecided.includes(name) ? [afterMs + withinMs] : []))
-      .filter((endMs) => endMs <= latestEndMs + (planned.stallMs === undefined ? 0 : planned.calmAtMs));
-    return ends.length === 0 ? first : play(judged, lastingUntil(planned, Math.max(...ends)));
+      .filter((endMs) => endMs <= latestMs);
+    return ends.length === 0 ? first : play(judged, lastingUntil(trial, Math.max(...ends)));
   };
   // A node that restarts at the last moment of the faults still has its old state then.
   const calmMs = planned.calmAtMs > 0 ? planned.calmAtMs + 1 : 0;
-  const afterFaults = playFrom(calmMs);
-  const { run } = afterFaults;
-  if (run.violations.length > 0 || run.exception || run.missingAssumptions.length > 0) return afterFaults;
+  let played = playFrom(
+    calmMs,
+    planned,
+    latestEndMs + (planned.stallMs === undefined ? 0 : planned.calmAtMs),
+  );
+  const { run } = played;
+  if (run.violations.length > 0 || run.exception || run.missingAssumptions.length > 0) return played;
   // A property such as "no order stays pending" is also true before any request has arrived.
-  const servedMs = findServedMs(run, planned);
-  return servedMs > calmMs ? playFrom(servedMs) : afterFaults;
+  let fromMs = calmMs;
+  // A run that was made longer may have later results.
+  while (findServedMs(played) > fromMs) {
+    fromMs = findServedMs(played);
+    played = playFrom(fromMs, played.trial, fromMs + latestEndMs);
+  }
+  return played;
 }
 
-/** Just after the last result of a script, or after the first result of generated clients, which may never stop. 0 without a result. */
-function findServedMs({ history }: Run, { options: { workload } }: Trial): number {
+/** Just after the last result of a script or of clients that have finished, and otherwise after the first. 0 without a result. */
+function findServedMs({ run: { history, options }, trial }: Played): number {
+  const { workload } = trial.options;
   const results = history.filter(({ kind }) => kind !== "invoke");
-  const result = workload && scriptOf(workload) ? results.at(-1) : results[0];
+  const hasEnd =
+    workload && (scriptOf(workload) || results.length === options.clients.length * workload.operations);
+  const result = hasEnd ? results.at(-1) : results[0];
   return result ? Math.floor(result.at / 1000) + 1 : 0;
 }
 

@@ -3,7 +3,7 @@ import { closedLoop, defineProtocol, drop, effects, scripted } from "@lightcone/
 import { expect, test } from "vitest";
 import { judgmentText, testService } from "../index.ts";
 
-const { reply, send } = effects();
+const { reply, send, setTimer } = effects();
 
 /** A counts requests, and tells B of each, but only once. */
 const counterWith = (properties) =>
@@ -75,4 +75,50 @@ test("a late script does not postpone the first deadline", () => {
     eventually: { counted: { withinMs: 1_000, holds: ([a]) => a.state.count > 0 } },
   });
   expect(judgmentText(judge(slow, [6_000]))).toContain("between 0 ms and its deadline at 1000 ms");
+});
+
+test("an eventually property must hold again after the last result of generated clients that stop", () => {
+  const workload = closedLoop({ clients: 2, operations: 5, at: "A", mix: [{ operation: { f: "add" } }] });
+  expect(judge(stuckAfter(10), [], { workload }).passes).toBe(true);
+  expect(judgmentText(judge(stuckAfter(9), [], { workload }))).toContain(
+    "“nothing stays pending” is never true",
+  );
+});
+
+/** Responds after `replyMs`, and finishes `workMs` after the latest request. Its ticks keep a run from ending early. */
+const workerWith = ({ replyMs = 1, workMs, withinMs }) =>
+  defineProtocol({
+    name: "worker",
+    init: () => [{ isBusy: false }, setTimer("tick", { afterMs: 500 })],
+    onRequest: (_, { id }) => [
+      { isBusy: true },
+      setTimer("reply", { afterMs: replyMs }, id),
+      setTimer("work", { afterMs: workMs }),
+    ],
+    onTimer: {
+      tick: (state) => [state, setTimer("tick", { afterMs: 500 })],
+      reply: (state, { key }) => [state, reply(key, null)],
+      work: () => [{ isBusy: false }],
+    },
+    eventually: { idle: { withinMs, holds: ([a]) => !a.state.isBusy } },
+  });
+
+test("the deadline after a request is reached, however late the request comes", () => {
+  expect(judge(workerWith({ workMs: 5_000, withinMs: 10_000 }), [130_000]).passes).toBe(true);
+  expect(judgmentText(judge(workerWith({ workMs: 20_000, withinMs: 10_000 }), [130_000]))).toContain(
+    "“idle” is never true between 130",
+  );
+});
+
+test("the deadline counts from the last result of a script whose requests wait for their turn", () => {
+  const line = { client: "Ann", atMs: 0, at: "A", operation: { f: "add" } };
+  const settings = { workload: scripted(Array(5).fill(line), { inTurn: true }) };
+  const judgeWork = (workMs) => judge(workerWith({ replyMs: 900, workMs, withinMs: 1_000 }), [], settings);
+  expect(judgmentText(judgeWork(1_200))).toMatch(/^✓/);
+  expect(judgmentText(judgeWork(3_000))).toContain("“idle” is never true between 4");
+});
+
+test("a scenario whose end cuts off the deadline after its script is untested", () => {
+  const judgment = judge(workerWith({ workMs: 5_000, withinMs: 1_000 }), [6_000], { untilMs: 6_500 });
+  expect(judgment.findings[0].untested).toBeTruthy();
 });
