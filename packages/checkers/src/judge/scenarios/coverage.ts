@@ -1,5 +1,5 @@
 import { plainCount } from "@lightcone/base";
-import type { HarshKind, HistoryEvent, Run } from "@lightcone/simulation";
+import type { HarshKind, HistoryEvent, Run, Workload } from "@lightcone/simulation";
 import {
   type AnyProtocol,
   coverageOf,
@@ -9,6 +9,7 @@ import {
   gapsIn,
   kindOfOperation,
   mergeCoverage,
+  scriptOf,
   truth,
 } from "@lightcone/simulation/parts";
 import type { Tested } from "../judgment.ts";
@@ -20,7 +21,7 @@ import { findLongestFault, type LongFault } from "./longest-fault.ts";
 import type { FullScenario } from "./options.ts";
 import { onlyRefusedSince, withoutExcusedOperations } from "./refusals.ts";
 import { describeTimes } from "./time-clues.ts";
-import { findLastRequestMs, usualRecoverMs } from "./trial.ts";
+import { usualRecoverMs } from "./trial.ts";
 
 /** The kind of fault by which each harsh fault shows in a run. */
 const signOf: Readonly<Record<HarshKind, FaultKind>> = {
@@ -71,7 +72,7 @@ export class ScenarioCoverage {
 
   /** Adds a run in which nothing went wrong. */
   add({ run, trial: { options, scripted, calmAtMs }, isCut }: Attempt): void {
-    this.hasFinishedScript ||= findLastRequestMs(options.workload) < options.until.timeMs;
+    this.hasFinishedScript ||= hasSentScript(run, options.workload);
     if (isCut) this.cutRuns++;
     if (this.scenario.writtenTimesMs) this.longestFault = findLongestFault(run, this.longestFault);
     const { faults: common = [], harsh, progress } = this.scenario;
@@ -227,3 +228,9 @@ const isServed = (all: readonly HistoryEvent[], counted: readonly HistoryEvent[]
 const lastsUntil = (history: readonly HistoryEvent[], time: number): boolean =>
   (history.at(-1)?.at ?? -1) >= time ||
   2 * history.filter(({ kind }) => kind === "invoke").length > history.length;
+
+/** Counts the requests, because one that waits for its turn is later than its line says. True without a script. */
+function hasSentScript({ history }: Run, workload: Workload | undefined): boolean {
+  const script = workload ? scriptOf(workload) : null;
+  return script === null || history.filter(({ kind }) => kind === "invoke").length >= script.lines.length;
+}

@@ -122,3 +122,13 @@ test("a scenario whose end cuts off the deadline after its script is untested", 
   const judgment = judge(workerWith({ workMs: 5_000, withinMs: 1_000 }), [6_000], { untilMs: 6_500 });
   expect(judgment.findings[0].untested).toBeTruthy();
 });
+
+test("a scenario that ends while its requests wait for their turn is untested", () => {
+  const line = { client: "Ann", atMs: 0, at: "A", operation: { f: "add" } };
+  const workload = scripted(Array(6).fill(line), { inTurn: true });
+  const { eventually: _, ...slow } = workerWith({ replyMs: 900, workMs: 1, withinMs: 1_000 });
+  const cut = judge(slow, [], { workload });
+  expect(cut.passes).toBe(false);
+  expect(judgmentText(cut)).toContain("The runs end before the last request of the script");
+  expect(judge(slow, [], { workload, untilMs: 10_000 }).passes).toBe(true);
+});

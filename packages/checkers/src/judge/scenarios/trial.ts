@@ -175,7 +175,7 @@ function varied(
 }
 
 /** When the script of a workload sends its last request; 0 without a script. */
-export function findLastRequestMs(workload: Workload | null | undefined): number {
+function findLastRequestMs(workload: Workload | null | undefined): number {
   const script = workload ? scriptOf(workload) : null;
   return script?.lines.reduce((lastMs, { atMs }) => Math.max(lastMs, atMs), 0) ?? 0;
 }
