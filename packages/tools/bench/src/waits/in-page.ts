@@ -40,7 +40,9 @@ const isComplete = (output: Element) =>
 function typedText(): string {
   const focused = document.activeElement;
   const lines = focused?.closest(".monaco-editor")?.querySelector(".view-lines");
-  return lines?.textContent ?? focused?.closest(".lc-light-input")?.textContent ?? "";
+  if (lines) return lines.textContent;
+  if (focused instanceof HTMLTextAreaElement) return focused.value; // the light editor of an earlier commit
+  return focused?.closest(".lc-light-input")?.textContent ?? "";
 }
 
 let waitMs: Promise<number>;
