@@ -50,6 +50,7 @@ const question = {
 };
 
 const translations = {
+  german: translationFor("de"),
   spanish: translationFor("es"),
   partial: translationFor("fr", { fr: { verdict: { beforeFailures: "Pas encore :" } } }),
 };

@@ -10,7 +10,7 @@ test("saving moves no button of an exercise, however narrow its bar is @quick", 
   const exercise = page.locator(".lc-exercise").first();
   const editor = exercise.locator(".lc-light-input");
   const mark = exercise.getByText("Saved", { exact: true });
-  const width = () => exercise.locator(".lc-answer-tools").evaluate((tools) => tools.clientWidth);
+  const width = () => mark.evaluate((word) => word.clientWidth);
   await button(exercise, "Edit").tap();
   await editor.fill("// one");
   await expect(mark).toBeVisible();

@@ -18,7 +18,6 @@ export const workMessages = {
     goneEdits: "Your work on pages that this course no longer has",
     staysHere: "Your work stays in this browser.",
     saved: "Saved",
-    keptAside: "Your edit is under More",
     notSaved: "Not saved",
     running: "The cells are running…",
     ran: "The run has ended. The results are in the cells above.",

@@ -72,12 +72,11 @@ describe("typing", () => {
     await area.focus();
     await page.keyboard.press(end);
     await page.keyboard.type("\n  if (votes) {");
+    const before = await readCode(area);
     await page.keyboard.press("Enter");
-    await page.keyboard.type("x");
-    await expect.poll(() => readCode(area)).toMatch(/\n {2}if \(votes\) \{\n {4}x$/);
+    await expect.poll(() => readCode(area)).toBe(`${before}\n    `);
     await page.keyboard.press("ControlOrMeta+z");
-    await page.keyboard.press("ControlOrMeta+z");
-    await expect.poll(() => readCode(area)).not.toContain("{\n  ");
+    await expect.poll(() => readCode(area)).toBe(before);
   });
 });
 
@@ -180,10 +179,11 @@ describe("without a cell", () => {
       ]);
       const both = lines();
       editor.mark([]);
+      const none = lines();
       editor.setValue("three");
       const text = element.querySelector(".lc-light-input").textContent;
       editor.dispose();
-      return { both, none: lines(), text, heard, left: element.childElementCount };
+      return { both, none, text, heard, left: element.childElementCount };
     });
     expect(found).toEqual({ both: [false, true], none: [], text: "three", heard: [], left: 0 });
   });

@@ -9,6 +9,7 @@ import { MoreButton } from "./bar.tsx";
 import type { CellActions } from "./cell-keys.ts";
 import { CellTools, type useCellTools } from "./cell-tools.tsx";
 import { DoneButton, EditButton } from "./edit-button.tsx";
+import { ResetButton } from "./reset-button.tsx";
 import { RunButton } from "./run-button.tsx";
 
 type CheckToolsProps = {
@@ -25,12 +26,16 @@ export function CheckTools({ tools, actions, help }: CheckToolsProps) {
   const [isStuck, setStuck] = useStuck(tools.id);
   const [note, setNote] = useState<ReactNode>(null);
   const bar = (
-    <div className="lc-bar">
+    <div className="lc-bar lc-check-bar">
       <RunButton actions={actions} label={t.node("check")} />
       <EditButton actions={actions} isEditing={state.cells[tools.id]!.editing} />
       {help !== null && <StuckButton isOpen={isStuck} setOpen={setStuck} />}
       <div className="lc-answer-tools">
-        <SavedMark id={tools.id} mentionsVersions />
+        <SavedMark id={tools.id} />
+        {/* Reset itself is in the menu, so "Undo reset" disappears with a press, and passes the focus on. */}
+        {tools.versions.reset === null && (
+          <ResetButton id={tools.id} reset={null} onUndo={() => tools.focus(".lc-menu-button")} />
+        )}
         <MoreButton {...tools} recorded={null} actions={actions} onPanel={tools.setPanel} onNote={setNote} />
         <DoneButton actions={actions} />
       </div>

@@ -1,8 +1,9 @@
 /** An exercise in its workbench, and as the target of links. */
 import type { Locator, Page } from "@playwright/test";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readers } from "../../../test/in-editor.ts";
 import { readCode } from "../../../test/read-code.ts";
+import { addSiteStyles } from "../../../test/site-styles.ts";
 import { openLesson, setStage, showNew, type Stage } from "../../../test/stage.ts";
 import { fragmentOf } from "../../session/carried-work.ts";
 
@@ -123,7 +124,7 @@ test("beside a result, the solution hides nothing of the task, and Reset closes 
   await expect.poll(() => page.locator(".lc-stuck").count()).toBe(0);
 });
 
-test("Reset stops a check, and says where the edit is", async () => {
+test("Reset stops a check, and Undo reset brings the edit back", async () => {
   await showNew(page);
   await button("Edit").click();
   await page.locator(".lc-light-input").fill("const double = 1;\nfor (;;) {}");
@@ -131,9 +132,56 @@ test("Reset stops a check, and says where the edit is", async () => {
   await button("Stop").waitFor();
   await button("More actions for Twice").click();
   await page.getByRole("menuitem", { name: "Reset to the starter" }).click();
-  await page.getByText("Your edit is under More").waitFor();
+  await button("Undo reset").waitFor();
   expect(await button("Stop").count()).toBe(0);
+
+  await button("Undo reset").press("Enter");
+  await expect.poll(() => readCode(page.locator(".lc-light-input"))).toContain("for (;;) {}");
+  expect(await button("Undo reset").count()).toBe(0);
+  expect(await page.locator(":focus").textContent()).toBe("More");
 });
+
+test.each([
+  ["english", "Reset to the starter", "Undo reset"],
+  ["german", "Auf die Vorlage zurücksetzen", "Änderungen zurückholen"],
+  ["spanish", "Restablecer el código inicial", "Recuperar mis cambios"],
+])(
+  "at 360 pixels, Reset and its undoing neither wrap the bar nor move Check: %s",
+  async (name, reset, undo) => {
+    const reader = await stage.reader(readers.light);
+    onTestFinished(() => reader.close());
+    const { page: phone, edits } = await openLesson(reader, `/?what=${name}`);
+    await addSiteStyles(phone);
+    const bar = phone.locator(".lc-bar");
+    const undoReset = bar.getByRole("button", { name: undo });
+    const measureBar = async () => {
+      const [box, check] = await Promise.all([bar.boundingBox(), bar.locator(".lc-run").boundingBox()]);
+      return { height: box!.height, checkLeft: check!.x, checkTop: check!.y - box!.y };
+    };
+    const untouched = await measureBar();
+    await bar.locator(".lc-edit").tap();
+    await phone.locator(".lc-light-input").fill("const double = 1; // Mine\nfor (;;) {}");
+    await bar.locator(".lc-status").waitFor();
+    expect(await measureBar(), "with an edit").toEqual(untouched);
+    await bar.locator(".lc-run").tap();
+    await bar.locator(".lc-run:not([aria-keyshortcuts])").waitFor();
+    expect(await measureBar(), "with Stop").toEqual(untouched);
+
+    await bar.locator(".lc-menu-button").tap();
+    await phone.getByRole("menuitem", { name: reset }).tap();
+    await undoReset.waitFor();
+    expect(await measureBar(), "with an open editor").toEqual(untouched);
+
+    await expect.poll(edits).toMatchObject([{ isAside: true }]);
+    await phone.reload();
+    await addSiteStyles(phone);
+    await undoReset.waitFor();
+    expect(await measureBar(), "beside Edit").toEqual(untouched);
+    await undoReset.tap();
+    await phone.locator(".lc-code", { hasText: "// Mine" }).waitFor();
+    expect(await measureBar(), "with the edit again").toEqual(untouched);
+  },
+);
 
 describe("on a phone", () => {
   let phone: Page;

@@ -306,6 +306,17 @@ test("a second round has its task above the editor, and one button, also after a
   expect(await Promise.all(counts)).toEqual([1, 0, 0, 0]);
 });
 
+test("a second round offers Undo reset", async () => {
+  const { page, cell } = await open(["spares", "older"]);
+  const spares = cell("spares");
+  await buttons(page, "Lose a message").click();
+  await spares.write(answerWith(7, "spares"));
+  await spares.button("Check").waitFor();
+  await spares.choose("Reset");
+  await spares.root.locator(".lc-check-bar").getByRole("button", { name: "Undo reset" }).click();
+  await expect.poll(spares.code).toBe(answerWith(7, "spares"));
+});
+
 test.each([
   ["lacks what the game needs", "const other = 1;"],
   [

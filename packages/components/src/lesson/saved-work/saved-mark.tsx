@@ -1,29 +1,19 @@
 import { workMessages } from "@lightcone/base";
 import { useContext } from "react";
-import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useNotebook } from "../../ui/page/context.ts";
 import { EmbedContext } from "../../ui/page/embed-context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
-type SavedMarkProps = {
-  readonly id: string;
-  /** Whether to say where the edit is after a reset. A bar with "Undo reset" has no need to. */
-  readonly mentionsVersions?: boolean;
-};
-
 /** Says that the browser has the reader's code. An embed saves nothing, and an author would think of the file. */
-export function SavedMark({ id, mentionsVersions = false }: SavedMarkProps) {
+export function SavedMark({ id }: { readonly id: string }) {
   const t = useMessages(workMessages);
   const { cells, storageTrouble } = useNotebook(id).state;
   const isEmbedded = useContext(EmbedContext);
   const authoring = useContext(AuthoringContext);
   const work = cells[id]!;
-  if (isEmbedded || authoring !== null) return null;
-  if (!isEdited(work)) {
-    const hasVersions = mentionsVersions && setAside(work).length > 0;
-    return hasVersions && <span className="lc-status lc-kept-aside">{t.node("keptAside")}</span>;
-  }
+  if (isEmbedded || authoring !== null || !isEdited(work)) return null;
   // The word keeps its room. A tap on Check saves the code, and a bar that wrapped then would move the button away from the finger.
   const visibility = storageTrouble === null && work.isUnsaved ? "hidden" : undefined;
   return (

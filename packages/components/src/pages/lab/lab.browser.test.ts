@@ -1,6 +1,8 @@
-import type { Page } from "@playwright/test";
+import type { BrowserContextOptions, Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { setStage, type Stage } from "../../../test/stage.ts";
+import { readers } from "../../../test/in-editor.ts";
+import { readCode } from "../../../test/read-code.ts";
+import { setStage, showNew, type Stage } from "../../../test/stage.ts";
 
 /** The checks of the lab already return a judgment, so this judge only shows it. */
 const judgeCode = `function (module) {
@@ -12,14 +14,17 @@ let stage: Stage;
 let page: Page;
 beforeAll(async () => {
   stage = await setStage("#root { height: 700px }", "lab-page.tsx", ["sandbox"]);
-  page = await (await stage.reader()).newPage();
-  await page.route("/doors.json", (route) => route.fulfill({ json: { entryPoints } }));
-  await page.route("/judge.js", (route) =>
-    route.fulfill({ body: judgeCode, contentType: "text/javascript" }),
-  );
-  await page.goto("/#stage-two");
+  page = await openLab("/#stage-two");
 });
 afterAll(() => stage.close());
+
+async function openLab(path: string, device?: BrowserContextOptions): Promise<Page> {
+  const tab = await (await stage.reader(device)).newPage();
+  await tab.route("/doors.json", (route) => route.fulfill({ json: { entryPoints } }));
+  await tab.route("/judge.js", (route) => route.fulfill({ body: judgeCode, contentType: "text/javascript" }));
+  await tab.goto(path);
+  return tab;
+}
 
 test("a passed stage says so once, and neither its check nor the next stage moves a pane", async () => {
   const layout = () =>
@@ -40,4 +45,31 @@ test("a passed stage says so once, and neither its check nor the next stage move
   await scene.waitFor();
   expect(await layout()).toEqual(before);
   expect(await page.locator(":focus").textContent()).toBe("Task");
+});
+
+test("Reset stops a check, and Undo reset brings the edit back", async () => {
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await showNew(page);
+  const editor = page.locator(".lc-light-input");
+  await editor.fill("export const shop = 1;\nfor (;;) {}");
+  await page.locator(".lc-run").click();
+  await button("Stop").waitFor();
+  await button("Reset").click();
+  await button("Undo reset").waitFor();
+  expect(await button("Stop").count()).toBe(0);
+
+  await button("Undo reset").click();
+  await expect.poll(() => readCode(editor)).toContain("for (;;) {}");
+});
+
+test("in a short window, a tap reaches Check, although the top line moves when the editor loses the focus", async () => {
+  const phone = await openLab("/", { ...readers.light, viewport: { width: 360, height: 400 } });
+  await phone.addStyleTag({ content: "body { padding-top: 100px }" }); // the place of the site's header
+  await phone.getByRole("tab", { name: "Code" }).tap();
+  await phone.locator(".lc-light-input").focus();
+  const check = phone.locator(".lc-run");
+  expect((await check.boundingBox())!.y).toBeLessThan(50);
+  await check.tap();
+  expect(await phone.getByRole("tab", { selected: true }).textContent()).toContain("Result");
+  expect((await check.boundingBox())!.y).toBeGreaterThan(100);
 });
