@@ -1,5 +1,5 @@
-/** Judges the protocol's `eventually` properties. Their time begins when the faults end, and again when the clients have been served. */
-import { type Meter, type Run, simulate } from "@lightcone/simulation";
+/** Judges the protocol's `eventually` properties. Their time begins when the faults end, and again when the clients have been served and when the run would end. */
+import { type HistoryEvent, type Meter, type Run, simulate } from "@lightcone/simulation";
 import { type AnyProtocol, scriptOf, surroundingsOf, withSurroundings } from "@lightcone/simulation/parts";
 import type { FullScenario } from "./options.ts";
 import { lastingUntil, type Trial, withLateFaults } from "./trial.ts";
@@ -59,32 +59,35 @@ function playToDeadlines(
     return ends.length === 0 ? first : play(judged, lastingUntil(trial, Math.max(...ends)));
   };
   // A node that restarts at the last moment of the faults still has its old state then.
-  const calmMs = planned.calmAtMs > 0 ? planned.calmAtMs + 1 : 0;
-  let played = playFrom(
-    calmMs,
-    planned,
-    latestEndMs + (planned.stallMs === undefined ? 0 : planned.calmAtMs),
-  );
-  const { run } = played;
-  if (run.violations.length > 0 || run.exception || run.missingAssumptions.length > 0) return played;
-  // A property such as "no order stays pending" is also true before any request has arrived.
-  let fromMs = calmMs;
-  // A run that was made longer may have later results.
-  while (findServedMs(played) > fromMs) {
-    fromMs = findServedMs(played);
+  let fromMs = planned.calmAtMs > 0 ? planned.calmAtMs + 1 : 0;
+  const stallMs = planned.stallMs === undefined ? 0 : planned.calmAtMs;
+  let played = playFrom(fromMs, planned, latestEndMs + stallMs);
+  if (!isFlawless(played.run)) return played;
+  for (;;) {
+    // A run that was made longer may have later results, and then its deadline was too early.
+    const laterMs = listStarts(played.run, planned).find((startMs) => startMs > fromMs);
+    if (laterMs === undefined) return played;
+    fromMs = laterMs;
     played = playFrom(fromMs, played.trial, fromMs + latestEndMs);
   }
-  return played;
 }
 
-/** Just after the last result of a script or of clients that have finished, and otherwise after the first. 0 without a result. */
-function findServedMs({ run: { history, options }, trial }: Played): number {
-  const { workload } = trial.options;
+const isFlawless = ({ violations, exception, missingAssumptions }: Run): boolean =>
+  violations.length === 0 && !exception && missingAssumptions.length === 0;
+
+/**
+ * The further times from which the properties must come true. One such as "no order stays pending" is also true before any request
+ * has arrived, and just before an order becomes pending again.
+ */
+function listStarts(run: Run, { options: { workload, until } }: Trial): number[] {
+  const { history, options, endedBy } = run;
   const results = history.filter(({ kind }) => kind !== "invoke");
-  const hasEnd =
-    workload && (scriptOf(workload) || results.length === options.clients.length * workload.operations);
-  const result = hasEnd ? results.at(-1) : results[0];
-  return result ? Math.floor(result.at / 1000) + 1 : 0;
+  if (!workload || results.length === 0) return [];
+  const justAfter = ({ at }: HistoryEvent) => Math.floor(at / 1000) + 1;
+  const hasEnd = scriptOf(workload) || results.length === options.clients.length * workload.operations;
+  if (!hasEnd) return [justAfter(results[0]!)];
+  const servedMs = justAfter(results.at(-1)!);
+  return isFlawless(run) && endedBy !== "events" ? [servedMs, until.timeMs] : [servedMs];
 }
 
 /** The first missed deadline. It does not count if a debugger has added later faults. */

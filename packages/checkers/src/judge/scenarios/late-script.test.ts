@@ -132,3 +132,28 @@ test("a scenario that ends while its requests wait for their turn is untested", 
   expect(judgmentText(cut)).toContain("The runs end before the last request of the script");
   expect(judge(slow, [], { workload, untilMs: 10_000 }).passes).toBe(true);
 });
+
+/** Responds at once, and is busy from 50 ms later on, for `workMs`. */
+const deferringWith = ({ workMs, ticks }) =>
+  defineProtocol({
+    name: "deferring",
+    init: () => [{ isBusy: false }, ...(ticks ? [setTimer("tick", { afterMs: 500 })] : [])],
+    onRequest: (state, { id }) => [state, reply(id, null), setTimer("begin", { afterMs: 50 })],
+    onTimer: {
+      tick: (state) => [state, setTimer("tick", { afterMs: 500 })],
+      begin: () => [{ isBusy: true }, ...(workMs ? [setTimer("end", { afterMs: workMs })] : [])],
+      end: () => [{ isBusy: false }],
+    },
+    eventually: { idle: { withinMs: 10_000, holds: ([a]) => !a.state.isBusy } },
+  });
+
+test.each([true, false])("work that begins after the last response must end too; ticks: %s", (ticks) => {
+  expect(judgmentText(judge(deferringWith({ workMs: 5_000, ticks }), [5_000]))).toMatch(/^✓/);
+  expect(judgmentText(judge(deferringWith({ ticks }), [5_000]))).toContain("“idle” is never true");
+});
+
+test("a fixed end passes a property that holds then, and leaves another untested", () => {
+  const judgeWork = (workMs) => judge(deferringWith({ workMs, ticks: true }), [5_000], { untilMs: 8_200 });
+  expect(judgeWork(100).passes).toBe(true);
+  expect(judgeWork(5_000).findings[0].untested).toBeTruthy();
+});
