@@ -55,3 +55,24 @@ test("the outline has no definition from a comment or a template", () => {
   const source = "/*\nconst old = 1;\n*/\nconst text = `\nlet it be`;";
   expect(outlineSource(source).map(({ name }) => name)).toEqual(["text"]);
 });
+
+test.each([
+  "async function found() {}",
+  "function* found() {}",
+  "export async function *found() {}",
+  "export default function found() {}",
+  "export abstract class found {}",
+  "const enum found {}",
+  "var found = 1;",
+  "  function found() {}",
+  "  async function found<Body>() {}",
+  "  async found({ report }) {",
+  "  async *found() {",
+])("the outline has the name in `%s`", (line) => {
+  expect(outlineSource(line)).toEqual([{ name: "found", line: 1, column: line.indexOf("found") + 1 }]);
+});
+
+test.each(["  const local = 1;", "  async (request) => {", "  async function (request) {", "functional();"])(
+  "the outline has nothing from `%s`",
+  (line) => expect(outlineSource(line)).toEqual([]),
+);

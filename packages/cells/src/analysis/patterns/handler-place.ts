@@ -15,13 +15,20 @@ export function locateHandler(source: string, handler: readonly string[]): Place
   return found === undefined ? null : toPlace(source, found.at);
 }
 
-/** The names that a source defines in lines without indentation. */
+/** What can come before a defined name. Only functions count in an indented line, because local variables would crowd the outline. */
+const definitionStarts = [
+  /\s*(?:export +)?(?:default +)?(?:async +)?function\b[ *]+/,
+  /\s+async\b[ *]+(?!function\b)(?=[\w$]+[(<])/, // a method
+  /(?:export +)?(?:default +)?(?:abstract +)?(?:(?:const +)?enum|const|let|var|class|type|interface) +/,
+];
+const definition = new RegExp(`^(${definitionStarts.map(({ source }) => source).join("|")})([\\w$]+)`);
+
+/** The names that a source defines at the starts of its lines. */
 const findDefinitions = (source: string): Named[] =>
   maskCommentsAndTemplates(source)
     .split("\n")
     .flatMap((text, at) => {
-      const [, keyword, name] =
-        /^((?:export )?(?:const|let|function|class|type|interface) +)([\w$]+)/.exec(text) ?? [];
+      const [, keyword, name] = definition.exec(text) ?? [];
       return name === undefined ? [] : [{ name, line: at + 1, column: keyword!.length + 1 }];
     });
 
