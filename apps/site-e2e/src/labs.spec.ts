@@ -28,7 +28,7 @@ const editorOf = (page: Page) => page.locator(".lc-light-input");
 
 async function check(page: Page, verdict: string) {
   await button(page, /^Check/).click();
-  await expect(page.locator(".lc-lab-status > p")).toHaveText(verdict);
+  await expect(page.locator(".lc-lab-status > p:not(.lc-remark)")).toHaveText(verdict);
 }
 
 test.use({ isLight: true });

@@ -19,7 +19,7 @@ test("a student watches a ticket, charges twice, and then sees the repaired run"
   async function check(code: string, verdict: string) {
     await page.locator(".lc-light-input").fill(code);
     await button(page, /^Check/).click();
-    await expect(page.locator(".lc-lab-status > p")).toHaveText(verdict);
+    await expect(page.locator(".lc-lab-status > p:not(.lc-remark)")).toHaveText(verdict);
   }
   const story = new Scene(page.getByRole("group", { name: "What went wrong" }));
   const result = page.locator(".lc-pane-result");

@@ -12,7 +12,7 @@ test("a wrong answer fails the second stage, and one Check of the solution passe
   async function check(code: string, verdict: string, passed: string) {
     await tab.paste(".lc-light-input", code);
     await tab.click([".lc-run", "Check"]);
-    await tab.text(".lc-lab-status > p").toBe(verdict);
+    await tab.text(".lc-lab-status > p:not(.lc-remark)").toBe(verdict);
     await tab.text(".lc-lab-tools").toContain(passed);
   }
   await check(solution.replace("[saved]", "[{ values: [] }]"), "Stage 2 fails.", "0 of 2 passed");

@@ -55,6 +55,7 @@ export const cellMessages = {
     edit: "Edit",
     undo: "Undo",
     undoLabel: "Undo the last edit",
+    redo: "Redo",
     done: "Done",
     workbench: "Workbench",
     openWorkbench: "Open in the workbench",

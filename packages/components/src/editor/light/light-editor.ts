@@ -1,6 +1,6 @@
-import { history, undo } from "@codemirror/commands";
+import { history, redo, undo } from "@codemirror/commands";
 import { Annotation, Compartment } from "@codemirror/state";
-import { EditorView, type ViewUpdate } from "@codemirror/view";
+import { type Command, EditorView, type ViewUpdate } from "@codemirror/view";
 import type { Editor, EditorKind, StepMark, View } from "../../ui/editor.ts";
 import { findCaretColumn } from "../caret.ts";
 import { showFrameAround } from "../frame.ts";
@@ -136,10 +136,15 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
 };
 
 /** Undoes the last edit in the light editor inside this element. */
-export function undoEdit(around: Element): void {
+export const undoEdit = (around: Element): void => runCommand(undo, around);
+
+/** Brings back the edit that was undone last in the light editor inside this element. */
+export const redoEdit = (around: Element): void => runCommand(redo, around);
+
+function runCommand(command: Command, around: Element): void {
   const element = around.querySelector<HTMLElement>(".lc-light");
   const view = element && EditorView.findFromDOM(element);
-  if (view !== null) undo(view);
+  if (view !== null) command(view);
 }
 
 /** The distance from the top of the window to the line at an index. */

@@ -14,6 +14,7 @@ import { isLesson, type LessonSession } from "../../session/session.ts";
 import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import { ReceiptForm } from "../exercise/receipt-form.tsx";
 import type { BarProps } from "./bar.tsx";
+import { useRedoItems } from "./edit-button.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import type { Messages } from "../../ui/page/messages.tsx";
 import { LoadError, tryLoad } from "../../session/loading/loader.ts";
@@ -34,6 +35,7 @@ export function CellMenu(props: CellMenuProps) {
   const { id, versions, actions, onPanel, menu } = props;
   const { session, project, sources, state } = useNotebook();
   const cell = state.cells[id]!;
+  const redoItems = useRedoItems(actions === null || cell.editing);
   const aside = setAside(cell).length;
   const course = courseAround(location, session.slug);
   const openSources = () => openImported(sources, project, { id, source: cell.source });
@@ -48,6 +50,7 @@ export function CellMenu(props: CellMenuProps) {
     },
   ];
   const items: readonly MenuItem[] = [
+    ...redoItems,
     ...(actions?.runWithoutAttack ? [{ ...t.item("runOnly"), onChoose: actions.runWithoutAttack }] : []),
     ...(isEdited(cell) || aside > 0 ? versionItems : []),
     ...(actions?.expand ? [{ ...t.item("workbench"), onChoose: actions.expand }] : []),

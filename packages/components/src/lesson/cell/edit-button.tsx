@@ -1,6 +1,7 @@
 import { cellMessages } from "@lightcone/base";
 import type { ComponentProps } from "react";
-import { undoEdit } from "../../editor/light/light-editor.ts";
+import { redoEdit, undoEdit } from "../../editor/light/light-editor.ts";
+import type { MenuItem } from "../../ui/menu.tsx";
 import { useMedia } from "../../ui/use-media.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import type { CellActions } from "./cell-keys.ts";
@@ -33,9 +34,19 @@ export function useUndoButton(): ComponentProps<"button"> | null {
     ...t.label("undoLabel"), // a game beside the code has an Undo of its own
     children: t.node("undo"),
     onMouseDown: (event) => event.preventDefault(), // the editor keeps the focus, and so the keyboard stays open
-    onClick: ({ currentTarget }) => undoEdit(currentTarget.closest(".lc-program, .lc-workbench")!),
+    onClick: ({ currentTarget }) => undoEdit(findEditedPart(currentTarget)),
   };
 }
+
+/** Redo as an item of the More menu, because a phone's bar has no room for it. Empty without a touch screen or an open editor. */
+export function useRedoItems(isEditing: boolean): readonly MenuItem[] {
+  const t = useMessages(cellMessages);
+  if (!useMedia("(pointer: coarse)") || !isEditing) return [];
+  // A menu gives the focus back to its button before an item acts.
+  return [{ ...t.item("redo"), onChoose: () => redoEdit(findEditedPart(document.activeElement!)) }];
+}
+
+const findEditedPart = (button: Element) => button.closest(".lc-program, .lc-workbench")!;
 
 /** The style sheet shows this button only while the code is beside its result. */
 export function DoneButton({ actions: { close } }: Props) {

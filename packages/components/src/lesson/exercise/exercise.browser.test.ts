@@ -134,6 +134,8 @@ test("Reset stops a check, and Undo reset brings the edit back", async () => {
   await page.getByRole("menuitem", { name: "Reset to the starter" }).click();
   await button("Undo reset").waitFor();
   expect(await button("Stop").count()).toBe(0);
+  await page.locator(".lc-verdict-line", { hasText: "You stopped the check." }).waitFor();
+  expect(await page.getByText("This result is for an earlier version").count()).toBe(0);
 
   await button("Undo reset").press("Enter");
   await expect.poll(() => readCode(page.locator(".lc-light-input"))).toContain("for (;;) {}");
@@ -215,6 +217,37 @@ describe("on a phone", () => {
   });
 
   test("a workbench has Undo too", async () => expectUndoIn(await openWorkbench()));
+
+  async function expectRedoIn(part: Locator) {
+    await expectUndoIn(part);
+    await part.getByRole("button", { name: "More actions for Twice" }).tap();
+    await part.getByRole("menuitem", { name: "Redo" }).tap();
+    await expect.poll(() => readCode(part.locator(".lc-light-input"))).toBe("");
+  }
+
+  test("the menu has Redo while the editor is open", async () => {
+    await showNew(phone);
+    await phone.getByRole("button", { name: "More actions for Twice" }).tap();
+    await phone.getByRole("menu").waitFor();
+    expect(await phone.getByRole("menuitem", { name: "Redo" }).count()).toBe(0);
+    await phone.keyboard.press("Escape");
+    await phone.getByRole("button", { name: "Edit", exact: true }).tap();
+    await expectRedoIn(phone.locator(".lc-exercise"));
+  });
+
+  test("a workbench has Redo too", async () => expectRedoIn(await openWorkbench()));
+
+  test("after an edit, a pass begins by saying that it is old", async () => {
+    await showNew(phone, "easy");
+    await phone.locator(".lc-run").tap();
+    await phone.locator(".lc-verdict-line.lc-passed").waitFor();
+    await phone.getByRole("button", { name: "Edit", exact: true }).tap();
+    await phone.locator(".lc-light-input").fill("// Mine");
+    await phone.getByText("This result is for an earlier version").waitFor();
+    const [first, second] = await phone.locator(".lc-verdict-box > p").allTextContents();
+    expect(first).toBe("This result is for an earlier version of your code.");
+    expect(second).toBe("Correct: all checks pass.");
+  });
 
   test("only in a short window does the editor of a workbench grow while it has the focus", async () => {
     const workbench = await openWorkbench();

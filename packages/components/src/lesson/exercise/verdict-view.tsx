@@ -49,10 +49,19 @@ type Props = {
   readonly answer: string;
   /** If the exercise's scene is next to this result: what it shows. */
   readonly sceneRuns?: SceneRuns | "pending" | undefined;
+  /** False if the caller has a headline of its own, and shows `OldNote` above that. */
+  readonly showsOldNote?: boolean;
 };
 
 /** The result of the last check: what went wrong, feedback on known mistakes, and the run that shows it. */
-export function VerdictView({ exercise: given, test = toTestId(given.id), run, answer, sceneRuns }: Props) {
+export function VerdictView({
+  exercise: given,
+  test = toTestId(given.id),
+  run,
+  answer,
+  sceneRuns,
+  showsOldNote = true,
+}: Props) {
   const exercise = { ...given, wrong: usePossibleMistakes(given, run) };
   const t = useMessages(verdictMessages);
   const common = useMessages(cellMessages);
@@ -69,8 +78,7 @@ export function VerdictView({ exercise: given, test = toTestId(given.id), run, a
     const translated = { ...whole, findings: whole.findings.map((one) => translatedFinding(one, wording)) };
     return sceneRuns ? besideScene(translated, sceneRuns) : translated;
   }, [whole, sceneRuns, wording]);
-  const isOld =
-    run.phase === "ended" && run.chain.some(({ id, source }) => id === exercise.id && source !== answer);
+  const isOld = isOldResult(run, exercise.id, answer);
   const { hints } = useLanguageHints(exercise.id, run.phase === "ended" ? run.chain : []);
   const slip = useSlip(hints, { error, judgment: whole, caught }, exercise.scene);
   const box = useInView(run.phase === "ended" && !isOld && error?.kind !== "stopped" ? run : null, {
@@ -85,7 +93,6 @@ export function VerdictView({ exercise: given, test = toTestId(given.id), run, a
     (judgment !== null && feedbackFor(judgment, exercise.wrong)?.isLater === false);
   const headline = headlineOf(judgment, t, common);
   const hasOutputs = run.phase === "ended" && outputsOfAnswer(run.result).length > 0;
-  const oldNote = isOld && <p className="lc-remark">{t.node("old")}</p>;
   const errorHint = error?.hint;
   const details = (
     <>
@@ -95,7 +102,6 @@ export function VerdictView({ exercise: given, test = toTestId(given.id), run, a
         </p>
       )}
       {error !== null && <ErrorLinks error={error} />}
-      {slip === undefined && oldNote}
       {run.phase === "ended" && !isOld && error?.kind !== "stopped" && !isCaughtNameTold && (
         <CaughtNames id={test} here={exercise.id} />
       )}
@@ -146,6 +152,7 @@ export function VerdictView({ exercise: given, test = toTestId(given.id), run, a
           />
         )}
       </div>
+      {showsOldNote && <OldNote run={run} cell={exercise.id} answer={answer} />}
       {slip === undefined ? (
         <>
           <p
@@ -165,7 +172,6 @@ export function VerdictView({ exercise: given, test = toTestId(given.id), run, a
           <p className="lc-verdict-line">
             <ErrorLine error={{ ...slip, kind: "syntax" }} id={exercise.id} />
           </p>
-          {oldNote}
           <ProblemList
             title="Also look at these lines"
             problems={hints.filter((hint) => hint !== slip && hint.isCertain)}
@@ -184,6 +190,20 @@ export function VerdictView({ exercise: given, test = toTestId(given.id), run, a
     </div>
   );
 }
+
+type OldNoteProps = Pick<Props, "run" | "answer"> & { readonly cell: string };
+
+/** Says that the answer has changed since the check. It comes first, so that nobody takes the verdict for that of the new code. */
+export function OldNote({ run, cell, answer }: OldNoteProps) {
+  const t = useMessages(verdictMessages);
+  return isOldResult(run, cell, answer) && <p className="lc-remark">{t.node("old")}</p>;
+}
+
+/** A stopped check has no result that could be old. */
+const isOldResult = (run: Run, cell: string, answer: string): boolean =>
+  run.phase === "ended" &&
+  run.result.error?.kind !== "stopped" &&
+  run.chain.some(({ id, source }) => id === cell && source !== answer);
 
 function outcomeOf(run: Run, test: string) {
   if (run.phase !== "ended") return { judgment: null, error: null };

@@ -1,5 +1,5 @@
 import { labAnswer } from "@lightcone/cells/exercises";
-import { VerdictView } from "../../lesson/exercise/verdict-view.tsx";
+import { OldNote, VerdictView } from "../../lesson/exercise/verdict-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { answerIn, runOf, testOf, type StageData } from "../../session/lab/lab.ts";
 import { PassingRun } from "./passing-run.tsx";
@@ -14,8 +14,20 @@ export function Findings({ stage, isChecking }: { readonly stage: StageData; rea
   return (
     <>
       {!isChecking && stage.scene && <RepairedRun cell={testOf(stage)} run={run} />}
-      <VerdictView exercise={exercise} test={testOf(stage)} run={run} answer={answerIn(state)} />
+      <VerdictView
+        exercise={exercise}
+        test={testOf(stage)}
+        run={run}
+        answer={answerIn(state)}
+        showsOldNote={false}
+      />
       {!isChecking && <PassingRun cell={testOf(stage)} run={run} />}
     </>
   );
+}
+
+/** The note that the code has changed since a stage was checked. */
+export function OldStageNote({ stage }: { readonly stage: StageData }) {
+  const { state } = useNotebook();
+  return <OldNote run={runOf(state, stage)} cell={labAnswer} answer={answerIn(state)} />;
 }

@@ -62,6 +62,19 @@ test("Reset stops a check, and Undo reset brings the edit back", async () => {
   await expect.poll(() => readCode(editor)).toContain("for (;;) {}");
 });
 
+test("after an edit, a passed stage begins by saying that its result is old, and says so once", async () => {
+  const phone = await openLab("/#stage-two", readers.light);
+  await phone.addStyleTag({ content: ".lc-unseen { display: none }" });
+  await phone.locator(".lc-run").tap();
+  await phone.getByRole("button", { name: "Go to stage 3" }).waitFor();
+  await phone.getByRole("tab", { name: "Code" }).tap();
+  await phone.locator(".lc-light-input").fill("// Mine");
+  await phone.getByRole("tab", { name: "Result" }).tap();
+  await expect
+    .poll(async () => (await phone.locator(".lc-pane-result").innerText()).replace(/\s+/g, " "))
+    .toBe("This result is for an earlier version of your code. Stage 2 passes. Go to stage 3 ✓ It sells");
+});
+
 test("in a short window, a tap reaches Check, although the top line moves when the editor loses the focus", async () => {
   const phone = await openLab("/", { ...readers.light, viewport: { width: 360, height: 400 } });
   await phone.addStyleTag({ content: "body { padding-top: 100px }" }); // the place of the site's header

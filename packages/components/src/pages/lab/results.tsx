@@ -44,6 +44,7 @@ export function Results({ lab, check, onCheck, onStage }: Props) {
   const run = runOf(state, shown);
   const isStopped = run.phase === "ended" && run.result.error?.kind === "stopped";
   const lacksCode = endedNotLoaded(run);
+  const hasFindings = isLoaded(views) && !lacksCode && status(shown) !== "open";
 
   function headline() {
     if (check!.isRunning) return t.node("checking", { number: (blocking ?? goal).number });
@@ -61,6 +62,7 @@ export function Results({ lab, check, onCheck, onStage }: Props) {
   return (
     <>
       <div className="lc-lab-status">
+        {hasFindings && <views.OldStageNote stage={shown} />}
         <p className={hasPassed ? "lc-passed" : undefined}>{headline()}</p>
         {goal.number > 1 && !hasPassed && (
           <div role="group" {...t.label("results")}>
@@ -94,9 +96,7 @@ export function Results({ lab, check, onCheck, onStage }: Props) {
         {!check.isRunning &&
           !isStopped &&
           (lacksCode ? <NotLoaded onRetry={onCheck} /> : views === "failed" && <NotLoaded />)}
-        {isLoaded(views) && !lacksCode && status(shown) !== "open" && (
-          <views.Findings stage={shown} isChecking={check.isRunning} />
-        )}
+        {hasFindings && <views.Findings stage={shown} isChecking={check.isRunning} />}
       </div>
     </>
   );

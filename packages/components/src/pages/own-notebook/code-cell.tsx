@@ -7,7 +7,7 @@ import { CellOutput } from "../../lesson/cell/cell-output.tsx";
 import { Code } from "../../lesson/cell/code.tsx";
 import { AttackButton } from "../../lesson/cell/attack-button.tsx";
 import { LendableResult } from "../../lesson/cell/borrowed-result.tsx";
-import { DoneButton, EditButton } from "../../lesson/cell/edit-button.tsx";
+import { DoneButton, EditButton, useRedoItems } from "../../lesson/cell/edit-button.tsx";
 import { useBeside } from "../../lesson/cell/use-beside.ts";
 import { RunButton } from "../../lesson/cell/run-button.tsx";
 import { Announcement, Status } from "../../lesson/cell/status.tsx";
@@ -39,6 +39,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
   const [hasSettings, setSettings] = useState(false);
   const focus = (selector: string) => section.current?.querySelector<HTMLElement>(selector)?.focus();
   const workbench = useWorkbenchDialog();
+  const redoItems = useRedoItems(cell.editing);
   const isRunning = cell.run.phase === "running";
   const actions: CellActions = {
     ...useRunActions(id, section),
@@ -83,6 +84,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
             <EditButton actions={actions} isEditing={cell.editing} />
             {shareCell !== null &&
               menu([
+                ...redoItems,
                 { label: "Title, seed and budget", onChoose: () => setSettings(true) },
                 { label: "Link to this cell", onChoose: () => shareCell(id) },
                 { label: "Show the imported sources", onChoose: () => void showSources() },
