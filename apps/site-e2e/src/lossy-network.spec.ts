@@ -75,12 +75,6 @@ async function insist(
   await expect.poll(isDone, { message: String(effect), intervals: [100, 250, 500, 1_000] }).toBe(true);
 }
 
-/** Playwright scrolls each control to the middle of the screen. Without a gesture of the reader, two of them would get a double tap. */
-async function scrollAndTap(control: Locator): Promise<void> {
-  await control.page().mouse.wheel(0, 1);
-  await control.tap();
-}
-
 const tapIfThere = (target: Locator) => target.tap({ timeout: 2_000 });
 
 /** Any press repeats the downloads that the page has begun by itself. */
@@ -88,7 +82,7 @@ const awaitShown = (part: Locator, content: Locator) => insist(part, content, ta
 
 async function press(part: Locator, control: Locator, effect: Locator): Promise<void> {
   await awaitShown(part, control);
-  await scrollAndTap(control);
+  await control.tap();
   await insist(part, effect, async (message) => tapIfThere((await control.isVisible()) ? control : message));
 }
 
@@ -126,7 +120,8 @@ async function takeLesson(course: Course): Promise<void> {
 
   await test.step("answer a question", async () => {
     const question = page.locator("#question-vendor-claims");
-    await scrollAndTap(question.getByRole("radio", { name: /Tokyo serves current reads/ }));
+    // Playwright scrolls this option to where Inspect has just been, so a tap would be the second half of a double tap.
+    await question.getByRole("radio", { name: /Tokyo serves current reads/ }).check();
     await press(question, button(question, "Check"), question.getByText("Correct."));
   });
 
@@ -160,6 +155,6 @@ async function takeTwoStages(course: Course): Promise<void> {
       );
     });
   await pass(1, "01-reliable");
-  await scrollAndTap(button(lab, "Go to stage 2"));
+  await button(lab, "Go to stage 2").tap();
   await pass(2, "02-latency");
 }
