@@ -1,5 +1,6 @@
 import { exerciseMessages } from "@lightcone/base";
 import { type ReactNode, useState } from "react";
+import { setAside } from "../../session/saved-work/cell-work.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StuckButton } from "../../ui/stuck/stuck.tsx";
@@ -22,18 +23,18 @@ type CheckToolsProps = {
 /** The bar and the panels below code that the reader checks, in an exercise or a second round. */
 export function CheckTools({ tools, actions, help }: CheckToolsProps) {
   const t = useMessages(exerciseMessages);
-  const { state } = useCourseCode(tools.id);
+  const cell = useCourseCode(tools.id).state.cells[tools.id]!;
   const [isStuck, setStuck] = useStuck(tools.id);
   const [note, setNote] = useState<ReactNode>(null);
   const bar = (
     <div className="lc-bar lc-check-bar">
       <RunButton actions={actions} label={t.node("check")} />
-      <EditButton actions={actions} isEditing={state.cells[tools.id]!.editing} />
+      <EditButton actions={actions} isEditing={cell.editing} />
       {help !== null && <StuckButton isOpen={isStuck} setOpen={setStuck} />}
       <div className="lc-answer-tools">
         <SavedMark id={tools.id} />
         {/* Reset itself is in the menu, so "Undo reset" disappears with a press, and passes the focus on. */}
-        {tools.versions.reset === null && (
+        {tools.versions.reset === null && setAside(cell).length > 0 && (
           <ResetButton id={tools.id} reset={null} onUndo={() => tools.focus(".lc-menu-button")} />
         )}
         <MoreButton {...tools} recorded={null} actions={actions} onPanel={tools.setPanel} onNote={setNote} />
