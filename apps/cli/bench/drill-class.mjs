@@ -1,6 +1,7 @@
 // @ts-check
 /** A class that has answered three drills of our course. In each drill, a student gets one variant wrong and three right. */
 import { readFile } from "node:fs/promises";
+import { registerHooks } from "node:module";
 import { basename, join } from "node:path";
 import { deriveAssignedSeed } from "@lightcone/cells/exercises";
 import { save } from "./generated-course.mjs";
@@ -10,6 +11,11 @@ const files = [
   "07-consistency/02-consistency-models/drills/linearizable-reads.ts",
   "09-systems/01-raft/drills/raft-logs.ts",
 ];
+
+// Lessons import the published package, whose modules are packages of their own in a clone.
+registerHooks({
+  resolve: (name, context, next) => next(name.replace(/^lightcone\//, "@lightcone/"), context),
+});
 
 /** @param {string} file */
 async function loadDrill(file) {
