@@ -35,7 +35,7 @@ export function CellMenu(props: CellMenuProps) {
   const { id, versions, actions, onPanel, menu } = props;
   const { session, project, sources, state } = useNotebook();
   const cell = state.cells[id]!;
-  const redoItems = useRedoItems(actions === null || cell.editing);
+  const redoItems = useRedoItems(actions !== null && cell.editing);
   const aside = setAside(cell).length;
   const course = courseAround(location, session.slug);
   const openSources = () => openImported(sources, project, { id, source: cell.source });

@@ -46,6 +46,22 @@ export function useRedoItems(isEditing: boolean): readonly MenuItem[] {
   return [{ ...t.item("redo"), onChoose: () => redoEdit(findEditedPart(document.activeElement!)) }];
 }
 
+/** Redo above the code of a workbench, whose More menu can be below the screen. */
+export function RedoButton() {
+  const t = useMessages(cellMessages);
+  if (!useMedia("(pointer: coarse)")) return null;
+  return (
+    <button
+      type="button"
+      className="lc-button"
+      onMouseDown={(event) => event.preventDefault()} // the editor keeps the focus
+      onClick={({ currentTarget }) => redoEdit(findEditedPart(currentTarget))}
+    >
+      {t.node("redo")}
+    </button>
+  );
+}
+
 const findEditedPart = (button: Element) => button.closest(".lc-program, .lc-workbench")!;
 
 /** The style sheet shows this button only while the code is beside its result. */

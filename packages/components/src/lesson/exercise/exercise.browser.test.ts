@@ -218,13 +218,6 @@ describe("on a phone", () => {
 
   test("a workbench has Undo too", async () => expectUndoIn(await openWorkbench()));
 
-  async function expectRedoIn(part: Locator) {
-    await expectUndoIn(part);
-    await part.getByRole("button", { name: "More actions for Twice" }).tap();
-    await part.getByRole("menuitem", { name: "Redo" }).tap();
-    await expect.poll(() => readCode(part.locator(".lc-light-input"))).toBe("");
-  }
-
   test("the menu has Redo while the editor is open", async () => {
     await showNew(phone);
     await phone.getByRole("button", { name: "More actions for Twice" }).tap();
@@ -232,10 +225,20 @@ describe("on a phone", () => {
     expect(await phone.getByRole("menuitem", { name: "Redo" }).count()).toBe(0);
     await phone.keyboard.press("Escape");
     await phone.getByRole("button", { name: "Edit", exact: true }).tap();
-    await expectRedoIn(phone.locator(".lc-exercise"));
+    await expectUndoIn(phone.locator(".lc-exercise"));
+    await phone.getByRole("button", { name: "More actions for Twice" }).tap();
+    await phone.getByRole("menuitem", { name: "Redo" }).tap();
+    await expect.poll(() => readCode(phone.locator(".lc-light-input"))).toBe("");
   });
 
-  test("a workbench has Redo too", async () => expectRedoIn(await openWorkbench()));
+  test("a workbench has Redo above its code", async () => {
+    const workbench = await openWorkbench();
+    const editor = workbench.locator(".lc-light-input");
+    await expectUndoIn(workbench);
+    await workbench.getByRole("button", { name: "Redo" }).tap();
+    await expect.poll(() => readCode(editor)).toBe("");
+    expect(await hasFocus(editor)).toBe(true);
+  });
 
   test("after an edit, a pass begins by saying that it is old", async () => {
     await showNew(phone, "easy");

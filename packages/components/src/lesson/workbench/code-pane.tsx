@@ -1,6 +1,7 @@
 import { editingMessages } from "@lightcone/base";
 import { useDeferredValue, useMemo, type ReactNode } from "react";
 import { outlineSource } from "@lightcone/cells/patterns";
+import { RedoButton } from "../cell/edit-button.tsx";
 import { EditorSlot } from "../cell/editor-slot.tsx";
 import { withoutTests } from "../../session/lesson.ts";
 import { showLine } from "../../ui/page/show-line.ts";
@@ -28,6 +29,7 @@ export function CodePane({ cell, wanted, onCell, onLeave }: CodePaneProps) {
     <>
       <div className="lc-pane-head">
         <CellChoice label={t.node("codeOf")} cell={cell} onCell={onCell} />
+        <RedoButton />
         <Menu
           text={t.node("goTo")}
           label={t("goToLabel")}
