@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { showNew, openLesson, setStage, type Stage } from "../../../test/stage.ts";
 import { solutionPrefix } from "../../session/saved-work/authors-solution.ts";
+import { notePrefix } from "../../session/saved-work/may-have-work.ts";
 
 type Lesson = Awaited<ReturnType<typeof openLesson>>;
 
@@ -267,6 +268,10 @@ test("an author's draft of a solution stays out of projects, slides and paper, a
   const code = () => cell("vote").code();
   await cell("vote").write(newVote);
   await page.reload();
+  await expect.poll(code).toContain("votes = 9");
+  // The reload can leave the edit in the journal, from where it would overwrite the draft.
+  const listKeys = () => page.evaluate(() => Object.keys(localStorage).join());
+  await expect.poll(listKeys).not.toContain(notePrefix);
   await expect.poll(edits).toHaveLength(1);
   const draft = { ...(await edits())[0]!, original: `${solutionPrefix}const votes = 4;` };
   const storeDraft = () =>
@@ -281,6 +286,7 @@ test("an author's draft of a solution stays out of projects, slides and paper, a
   await storeDraft();
   await page.reload();
   await expect.poll(code).toContain("votes = 9");
+  expect(await edits()).toMatchObject([{ original: draft.original }]);
 
   const downloading = page.waitForEvent("download");
   await page.getByRole("button", { name: "More actions for this page" }).click();
