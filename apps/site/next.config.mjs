@@ -40,6 +40,7 @@ export default {
     "@lightcone/diagrams",
     "@lightcone/mdx",
     "@lightcone/cells",
+    "@lightcone/games",
     "@lightcone/opponent",
     "@lightcone/sandbox",
     "@lightcone/session",

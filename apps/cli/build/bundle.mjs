@@ -18,7 +18,7 @@ const { resolve } = createRequire(join(root, "packages/mdx/package.json"));
  */
 export async function bundle(dist, hash, options) {
   // The library loads the opponent by its name, like the modules of cells.
-  const opponent = { name: "diagrams/opponent", source: "packages/opponent/src/index.ts" };
+  const opponent = { name: "diagrams/opponent", source: "packages/games/src/index.ts" };
   const points = [...entryPoints(), opponent];
   const { metafile } = await build({
     entryPoints: {

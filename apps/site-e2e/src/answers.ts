@@ -49,7 +49,9 @@ export async function expectVerdicts(course: Course, { id, answers }: Exercise):
     await expect(verdict, wrong.name).toHaveText(
       /^Not yet: (The check fails|\d+ of \d+ checks fails?(, and \d+ did not run)?)\.$/,
     );
-    const told = await exercise.locator(".lc-feedback").innerText();
+    const feedback = exercise.locator(".lc-feedback");
+    await expect(feedback.first(), wrong.name).toBeAttached();
+    const told = (await feedback.allInnerTexts()).join(" ");
     expect(letters(told), wrong.name).toContain(letters(wrong.feedback));
   }
   await check(right);

@@ -139,7 +139,7 @@ test("a wrong election shows the order of events that breaks it, and does not af
   await expect(exercise.verdict).toContainText("checks fail");
   // The starter fails like `wrong-votes-twice.ts`, but does not get its feedback.
   await expect(exercise.locator.locator(".lc-feedback")).toHaveCount(0);
-  await expect(exercise.locator.locator(".lc-evidence")).toContainText(
+  await expect(exercise.locator.locator(".lc-evidence").last()).toContainText(
     "This run breaks the rule “at most one node leads”",
   );
   await exercise.button("1 of 3 checks passes").click();
@@ -171,12 +171,13 @@ for (const viewport of [
     await course.open();
     const exercise = exerciseOn(course, "vote-once");
     await exercise.button("Check").click();
+    // The first failure has no run, so its frame stands above the scene of the second.
+    const sentences = exercise.locator.locator(".lc-scene-verdict");
+    await expect(sentences).toHaveText([/It votes a second time/, /This run breaks the rule/]);
+    await expect(sentences.first()).toBeInViewport({ ratio: 1 });
+    await expect(sentences.last()).toBeInViewport({ ratio: 1 });
     await expect(exercise.locator.locator(".lc-evidence .lc-scene-bar")).toBeInViewport({ ratio: 1 });
-    await expect(exercise.locator.locator(".lc-scene-verdict")).toBeInViewport({ ratio: 1 });
-    // The first failure has no run, so its line stays above the scene of the second.
-    await expect(exercise.locator.locator(".lc-findings > li:visible")).toHaveText([
-      /It votes a second time/,
-    ]);
+    await expect(exercise.locator.locator(".lc-findings > li:visible")).toHaveCount(0);
   });
 
 test("a prediction by keyboard shows the output and is saved, and a quiz allows a second try @quick", async ({

@@ -97,7 +97,7 @@ for (const { slug, folder } of lessons)
       await expectToFit(page, "before Check");
 
       await exercise.locator(".lc-run").click();
-      await expect(exercise.locator(".lc-scene-verdict")).toBeInViewport();
+      await expect(exercise.locator(".lc-scene-verdict").first()).toBeInViewport();
       await expect(exercise.locator(".lc-scene-player[data-step] > .lc-sc-picture")).toBeInViewport({
         ratio: 0.99,
       });
@@ -122,7 +122,7 @@ if (lessons.some(({ slug }) => slug === "profile-call"))
     await expect(exercise).toBeVisible();
     await page.keyboard.press("e");
     await exercise.locator(".lc-run").click();
-    await expect(exercise.locator(".lc-findings")).toBeInViewport({ ratio: 0.99 });
+    await expect(exercise.locator(".lc-scene-verdict").first()).toBeInViewport({ ratio: 0.99 });
     await expectToFit(page, "after a failure");
   });
 
@@ -132,7 +132,7 @@ if (lessons.some(({ slug }) => slug === "overload"))
     await course.open("lessons/overload/#slide=exercise-look-up");
     const exercise = page.locator("#exercise-look-up[data-on-slide]");
     await exercise.locator(".lc-run").click();
-    const verdict = exercise.locator(".lc-scene-verdict");
+    const verdict = exercise.locator(".lc-scene-verdict").first();
     await expect(verdict).toBeVisible();
     const gap = await exercise.evaluate((element) => {
       const boxOf = (part: string) => element.querySelector(part)!.getBoundingClientRect();

@@ -32,7 +32,9 @@ test("a student watches a ticket, charges twice, and then sees the repaired run"
 
   const hasty = repaired.replace('"Idempotency-Key": order,', "").replace("await sleep(50", "sleep(50");
   await check(hasty, "Stage 1 fails.");
-  await expect(result.locator(".lc-scene-verdict")).toContainText(/Ann pays \$[\d.]+ twice for one order/);
+  await expect(result.locator(".lc-scene-verdict").first()).toContainText(
+    /Ann pays \$[\d.]+ twice for one order/,
+  );
   await expect(result).toContainText("Nothing waits for");
   await expect(result).not.toContainText(/Remove .?async|Cannot find name/);
 

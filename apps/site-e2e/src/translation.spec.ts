@@ -58,7 +58,7 @@ for (const [name, skipped, tag] of [
 
     const exercise = page.locator("#exercise-vote-once");
     await exercise.locator(".lc-run").click();
-    await expect(exercise.locator(".lc-findings").first()).toBeVisible();
+    await expect(exercise.locator(".lc-evidence").first()).toBeVisible();
     if (skipped === marked)
       expect(await page.locator(`:is(pre, code, .lc-diagram) ${tag}`).allTextContents()).toEqual([]);
 

@@ -1,5 +1,5 @@
 /** The course for the pages of the site, and the outputs that were recorded for its lessons. */
-import type { Baseline, TaskRules } from "@lightcone/base";
+import type { Baseline, Probe, TaskRules } from "@lightcone/base";
 import { readResult } from "@lightcone/contract/read";
 import { join, posix } from "node:path";
 import type { CellResult } from "@lightcone/components";
@@ -192,6 +192,9 @@ export type RecordedVerdicts = {
   readonly test?: { readonly wordings: readonly string[] };
   readonly baseline?: Baseline;
   readonly rules?: TaskRules;
+  readonly probes?: readonly Probe[];
+  /** The hash of each wrong answer's pattern, by the answer's name. */
+  readonly patterns?: Readonly<Record<string, string>>;
 };
 
 /** The verdicts that readers may get; null if the exercise is not recorded. */

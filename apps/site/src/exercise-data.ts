@@ -12,6 +12,7 @@ import {
 import { listPresumedCode } from "@lightcone/cells/exercises";
 import type { ExerciseData, QuestionData } from "@lightcone/components";
 import {
+  findFeedbackSource,
   findPreviousStep,
   type LessonExercise,
   type LessonIR,
@@ -22,7 +23,7 @@ import {
 } from "@lightcone/mdx";
 import { markdownHtml } from "@lightcone/mdx/compile";
 import { address } from "./address.ts";
-import { course, recordedVerdicts } from "./content.ts";
+import { course, type RecordedVerdicts, recordedVerdicts } from "./content.ts";
 import { memory } from "./memory.ts";
 import { assignmentPath } from "./pages.ts";
 
@@ -67,7 +68,7 @@ export async function exerciseData(
   exercise: LessonExercise,
   { isEmbedded = false } = {},
 ): Promise<ExerciseData> {
-  const { id, title, seed, budget, usedBy, position, start, test, explanation, hints, wrong } = exercise;
+  const { id, title, seed, budget, usedBy, position, start, test, explanation, hints } = exercise;
   const html = (text: string) => asideHtml(text, start.file, lesson);
   const recorded = await recordedVerdicts(lesson, id);
   const assignments = ((await course()).assignments ?? [])
@@ -103,15 +104,36 @@ export async function exerciseData(
     }),
     ...(assignments.length > 0 && { assignments }),
     hintsHtml: hints.map(html),
-    wrong: wrong.flatMap(({ name, feedback, text }) => {
-      const reason = recorded?.wrong?.[name];
-      // The list would tell which quotations a hidden solution contains.
-      const presumes = listPresumedCode(feedback, text, exercise.isGraded ? "" : exercise.solution.text);
-      return reason === undefined
-        ? []
-        : [{ reason, feedbackHtml: html(feedback), ...(presumes.length > 0 && { presumes }) }];
-    }),
+    ...(recorded?.probes && { probes: recorded.probes }),
+    wrong: listMistakes(exercise, recorded ?? {}, html),
   };
+}
+
+/** Wrong answers that share their feedback are one mistake, and so are all that have none. Neither their names nor their code is published. */
+function listMistakes(
+  { wrong, isGraded, solution }: LessonExercise,
+  { wrong: reasons = {}, patterns }: RecordedVerdicts,
+  html: (text: string) => string,
+): ExerciseData["wrong"] {
+  const listPatterns = (source: string | null) => [
+    ...new Set(
+      wrong.filter((one) => findFeedbackSource(one) === source).flatMap(({ name }) => patterns?.[name] ?? []),
+    ),
+  ];
+  const explained = wrong.flatMap(({ name, feedback, text }) => {
+    const reason = reasons[name];
+    if (reason === undefined) return [];
+    // The list would tell which quotations a hidden solution contains.
+    const presumes = listPresumedCode(feedback, text, isGraded ? "" : solution.text);
+    return {
+      reason,
+      ...(patterns && { patterns: listPatterns(name) }),
+      feedbackHtml: html(feedback),
+      ...(presumes.length > 0 && { presumes }),
+    };
+  });
+  const evident = { reason: "", patterns: listPatterns(null), feedbackHtml: "" };
+  return evident.patterns.length > 0 ? [...explained, evident] : explained;
 }
 
 export function questionData(question: LessonQuestion, mentioned: Mentioned, lesson: LessonIR): QuestionData {

@@ -72,7 +72,7 @@ void command();
 
 const inSandbox = /^(base|cells|sandbox|simulation)\/src\//;
 const inCells =
-  /^(base|cells|simulation|services|histories|explorer|checkers|diagrams|opponent|protocols)\/(src\/|matrix\/|package\.json$)/;
+  /^(base|cells|simulation|services|histories|explorer|checkers|diagrams|opponent|games|protocols)\/(src\/|matrix\/|package\.json$)/;
 onChange(join(root, "packages"), (path) => {
   if (path.includes(".test.")) return;
   if (inSandbox.test(path)) void sandbox();

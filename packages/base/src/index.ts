@@ -64,7 +64,7 @@ export {
   phraseText,
   recordedText,
 } from "./phrases.ts";
-export type { Baseline, OpponentSettings, TaskRules } from "./opponent-settings.ts";
+export type { Baseline, OpponentSettings, Probe, TaskRules } from "./opponent-settings.ts";
 export { inOneLanguage } from "./one-language.ts";
 export { dateIn, directionOf, durationIn, isEnglish, listedIn, numberIn } from "./locale.ts";
 

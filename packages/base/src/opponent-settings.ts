@@ -22,10 +22,22 @@ export type Baseline = {
   readonly scenarios?: Readonly<Record<string, number>> | undefined;
 };
 
+/** The counterexample of a wrong answer. Another answer with the same mistake fails it too. Pages publish it, so it quotes no answer. */
+export type Probe = {
+  /** The id of the check that has generated it. The probes of a scene have none, because all its checks judge them. */
+  readonly check?: string | undefined;
+  /** Only the search that has found it can read this. */
+  readonly data: unknown;
+};
+
 export type OpponentSettings = {
   readonly baseline?: Baseline | undefined;
   /** Whether the answer is the solution, whose judgment then has the baseline. */
   readonly isSolution?: boolean | undefined;
   /** The share of the usual budget. Default 1. */
   readonly effort?: number | undefined;
+  /** Whether the judgment lists its counterexamples as probes. */
+  readonly listsProbes?: boolean | undefined;
+  /** If they are given, nothing is searched. The judgment then has one finding for each of them, and is not a verdict. */
+  readonly probes?: readonly Probe[] | undefined;
 };

@@ -1,32 +1,16 @@
-/** The rules by which a reader changes a scene: the possible moves, when they take effect, and the outcome. The page, the opponent and `check` share them. */
+/** The notation of moves, and what the rules in `games` read from a scene. */
 export type { StoredGoal } from "@lightcone/simulation/parts";
-export { pressed, roleOf } from "./game/buttons.ts";
-export { createFaultInjector } from "./game/fault-injector.ts";
-export { lateMs, type MessageFault, messageMoveName, type Thing } from "./game/menus.ts";
-export { messageMenu } from "./game/message-menu.ts";
+export { type Action, editFor, endingAt } from "./cluster/actions.ts";
+export { counts, isOffLink } from "./game/allowed-faults.ts";
 export { notate, notation } from "./game/notation.ts";
-export { buttonsAt, menuAt, type Offer, pausesAt, waitingIn } from "./game/offers.ts";
-export {
-  editsOf,
-  goalOf,
-  type Outcome,
-  outcomeOf,
-  type Played,
-  type Position,
-  positionOf,
-  startOf,
-} from "./game/position.ts";
-export { resumed } from "./game/resume.ts";
-export { offersAt } from "./game/step-offers.ts";
-export { isOffLink, isTargetOf, struckBy } from "./game/struck.ts";
-export {
-  endOfFault,
-  firstOpenStep,
-  horizonOf,
-  keepsModel,
-  objectionTo,
-  restingStep,
-  turnsAfter,
-} from "./game/timing.ts";
+export type { Thing } from "./game/things.ts";
 export { translatedMessage, translatedName } from "./game/translated-name.ts";
-export { effectOf, movesIn, type Turn } from "./scene/story/change.ts";
+export { drawnServers, isLinkDrawn, undrawnFlights } from "./scene/drawn.ts";
+export { operationWords } from "./scene/part-words.ts";
+export { isOfClient } from "./scene/speech.ts";
+export type { Change, Turn } from "./scene/story/change.ts";
+export { isSettled } from "./scene/story/ending.ts";
+export { messageWords } from "./scene/story/event-words.ts";
+export type { Story } from "./scene/story/story.ts";
+export { isRecord } from "./words/inspect.ts";
+export { nodeName } from "./words/message.ts";

@@ -34,8 +34,6 @@ export {
 export type { Step } from "./scene/story/steps.ts";
 export { storyOf } from "./scene/story/story.ts";
 export { sceneStyleSheet } from "./scene/style-sheet.ts";
-export { isCut } from "./space-time/end-of-run.ts";
-export { timerEnds } from "./space-time/timer-ends.ts";
 export { describeEvent, describeMessage } from "./words/event-details.ts";
 export { messageType } from "./words/message.ts";
 export { phrasing } from "./words/phrasing.ts";

@@ -41,6 +41,7 @@ export {
   piecesOf,
   publishedCode,
   publishedSolution,
+  findFeedbackSource,
 } from "./model/lesson-code.ts";
 export { selectPublishedVerdicts, usesHiddenSolution } from "./model/published.ts";
 export { isIncluded, type Reuse } from "./model/reuse.ts";

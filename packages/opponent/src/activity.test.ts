@@ -6,18 +6,18 @@ function repeat(times, act) {
   activity.countCall("GET /prices");
   activity.countTimer(1_500);
   for (let turn = 0; turn < times; turn++) act(activity, turn);
-  return activity.advise();
+  return activity.findExcess();
 }
 
-test("the advice names the timer of a loop that sends nothing", () => {
-  const advice = repeat(900, (activity, turn) => activity.countTimer(2 + turn / 1_000));
-  expect(advice).toMatchObject({ key: "tooManyTimers", time: { count: 2 } });
+test("the excess is the timer of a loop that sends nothing", () => {
+  const excess = repeat(900, (activity, turn) => activity.countTimer(2 + turn / 1_000));
+  expect(excess).toEqual({ timerMs: 2 });
 });
 
-test("the advice names the call of a loop, and not its timeout", () => {
-  const advice = repeat(900, (activity) => {
+test("the excess is the call of a loop, and not its timeout", () => {
+  const excess = repeat(900, (activity) => {
     activity.countCall("POST /lock");
     activity.countTimer(200);
   });
-  expect(advice).toEqual({ key: "tooManyCalls", request: "POST /lock" });
+  expect(excess).toEqual({ request: "POST /lock" });
 });

@@ -1,8 +1,9 @@
 /** Counts the timers and the calls of a run, to name the one that has used up its events. */
-import { decodedPaths, type Phrase, phrase, roundWait } from "@lightcone/base";
-import { brief } from "@lightcone/diagrams/scene";
+import { roundWait } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
-import { describeTime } from "./scenarios/describe-limits.ts";
+
+/** The timer or the call that the code repeats most. */
+export type Excess = { readonly timerMs: number } | { readonly request: string };
 
 /** A loop that calls usually sets a timeout and a pause in each turn, and these may be equally long. */
 const TIMERS_PER_CALL = 2.5;
@@ -40,13 +41,10 @@ export class Activity {
     return Math.max(this.timerCount, this.callCount);
   }
 
-  /** Tells the reader what to slow down. */
-  advise(): Phrase {
-    if (this.timerCount > TIMERS_PER_CALL * this.callCount) {
-      const rounded = [...this.timers].map(([ms, count]) => [roundWait(ms), count] as const);
-      return phrase("tooManyTimers", { time: describeTime(findCommonest(rounded)) });
-    }
-    return phrase("tooManyCalls", { request: brief(decodedPaths(findCommonest(this.calls) ?? ""), 80) });
+  findExcess(): Excess {
+    if (this.timerCount <= TIMERS_PER_CALL * this.callCount)
+      return { request: findCommonest(this.calls) ?? "" };
+    return { timerMs: findCommonest([...this.timers].map(([ms, count]) => [roundWait(ms), count] as const)) };
   }
 }
 

@@ -5,7 +5,7 @@ import { listUnusualPicks } from "./scenarios/picks.ts";
 /** The most events of a check. */
 const BUDGET = 160_000;
 
-/** A play is traced, drawn and searched for moves, so each of its events counts this many times. */
+/** A play is traced and searched for moves, so each of its events counts this many times. */
 const COST_OF_PLAYS = 2;
 
 /** No search gets what another has left, so that the number of plays never changes the number of scenarios. */
@@ -44,9 +44,12 @@ export function divideBudget(scenarios: Scenarios | undefined, effort: number): 
   };
 }
 
-/** Few customers, faults and choices allow few different scenarios. 30 customers with three faults get the whole share. */
+/** This many customers with three faults get the whole share. Services that act on their own count as such a crowd. */
+const FULL_CROWD = 30;
+
+/** Few customers, faults and choices allow few different scenarios. */
 function measureVariety(scenarios: Scenarios): number {
-  const { customers, lose, delay, pause, crash, faults = Infinity } = scenarios.limits;
+  const { customers = FULL_CROWD, lose, delay, pause, crash, clocks, faults = Infinity } = scenarios.limits;
   const perKind = [lose, delay, pause, crash].map((limit) => (limit ? (limit.times ?? Infinity) : 0));
   const mostFaults = Math.min(
     3,
@@ -54,6 +57,6 @@ function measureVariety(scenarios: Scenarios): number {
     perKind.reduce((sum, times) => sum + times),
   );
   const doublings = customers.toString(2).length;
-  const choices = Math.min(2, listUnusualPicks(scenarios).length / 2);
+  const choices = Math.min(2, listUnusualPicks(scenarios).length / 2 + (clocks ? 1 : 0));
   return Math.min(1, (doublings * (1 + mostFaults + choices)) / 20);
 }

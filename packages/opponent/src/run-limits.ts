@@ -1,6 +1,6 @@
 /** The largest run that a game can judge, and the words for a larger one. */
 import { gameMessages, translator } from "@lightcone/base";
-import { isCut } from "@lightcone/diagrams/scene";
+import { isCut } from "@lightcone/simulation/parts";
 import type { Execution } from "@lightcone/simulation";
 
 /** `characters` counts the distinct states and messages. */

@@ -1,14 +1,20 @@
 /** Says what a check has survived, or why nothing has tested it. */
 import { listed, phrase, type OpponentSettings, type Sentence } from "@lightcone/base";
 import type { Survival } from "@lightcone/contract";
-import { messageType } from "@lightcone/diagrams/scene";
 import { executionOf, type Run } from "@lightcone/simulation";
-import type { ChecksAttack } from "./attack-checks.ts";
+import type { ChecksAttack } from "./plays/attack-checks.ts";
 import { countScenarios, type ScenariosAttack } from "./scenarios/attack-scenarios.ts";
 import { FAULT_KINDS } from "./scenarios/scenario.ts";
 import type { Scene } from "./scenarios/stage.ts";
+import type { Activity, Excess } from "./activity.ts";
+import { readType } from "./rules/messages.ts";
 
-export type Summary = { readonly sentences: readonly Sentence[]; readonly isTested: boolean };
+export type Summary = {
+  readonly sentences: readonly Sentence[];
+  readonly isTested: boolean;
+  /** What has used up the events of the search. */
+  readonly excess?: Excess;
+};
 
 export type Generated = ScenariosAttack & { readonly scene: Scene };
 
@@ -17,14 +23,14 @@ export function summarizeSearches(
   generated: Generated | undefined,
   { isSolution }: OpponentSettings,
 ): Summary {
-  if (attacked.excess !== undefined) return reportUntested(phrase("tooBusy"), attacked.excess.advise());
+  if (attacked.excess !== undefined) return reportTooBusy(attacked.excess);
   const plays = summarizePlays(attacked);
   if (generated === undefined) return plays;
   const { finished, customers, excess, possible, scene, failures } = generated;
-  // Without a request of its own, a scene is tested by its scenarios alone.
-  const isIdle = attacked.survival.moves === 0 && attacked.runs.every(onlyStarts);
+  // Without a request of its own, a scene is tested by the customers of its scenarios alone.
+  const isIdle = scene.mostCustomers > 0 && attacked.survival.moves === 0 && attacked.runs.every(onlyStarts);
   if (!plays.isTested && !isIdle) return plays;
-  if (excess !== undefined) return reportUntested(phrase("tooBusy"), excess.advise());
+  if (excess !== undefined) return reportTooBusy(excess);
   const hasFailed = [...failures, ...attacked.counterexamples].some(Boolean);
   // Another answer may rightly do without a link or a service, but then the solution shows that the limits fit.
   const unused =
@@ -33,10 +39,11 @@ export function summarizeSearches(
     return reportUntested(
       `No message of this code fits \`${unused}\` in the limits, so that fault never happens.`,
     );
-  const survived = phrase("holdsInScenarios", {
-    count: countScenarios(finished),
-    customers: phrase("customerCount", { count: customers }),
-  });
+  const count = countScenarios(finished);
+  const survived =
+    customers === 0
+      ? phrase("holdsWithoutCustomers", { count })
+      : phrase("holdsInScenarios", { count, customers: phrase("customerCount", { count: customers }) });
   return reportPassed(...(plays.isTested ? plays.sentences : []), survived);
 }
 
@@ -63,12 +70,17 @@ const reportPassed = (...sentences: Sentence[]): Summary => ({ sentences, isTest
 
 const reportUntested = (...sentences: Sentence[]): Summary => ({ sentences, isTested: false });
 
+const reportTooBusy = (activity: Activity): Summary => ({
+  ...reportUntested(phrase("tooBusy")),
+  excess: activity.findExcess(),
+});
+
 /** Explains the types in the goal's `lose` and `delay` that no node handles or sends. */
 function explainUnknownTypes(runs: readonly Run[]): string[] {
   const { protocol } = runs[0]!;
   const { goal } = protocol.picture!;
   const { lose, delay } = (typeof goal === "object" && goal.faults) || {};
-  const sent = runs.flatMap((run) => executionOf(run).messages.map(messageType));
+  const sent = runs.flatMap((run) => executionOf(run).messages.map(readType));
   const known = [...new Set([...Object.keys(protocol.onMessage), ...sent])];
   const named = [lose, delay].flatMap((types) => (typeof types === "object" ? types : []));
   const unknown = [...new Set(named)].filter((type) => type !== "*" && !known.includes(type));

@@ -21,6 +21,7 @@ import {
   handlerError,
   printedText,
   prints,
+  probe,
 } from "@lightcone/contract/parts";
 import type { Unread } from "@lightcone/contract/read";
 import * as z from "zod/mini";
@@ -231,7 +232,7 @@ const request = z.object({
   seed: z.number(),
   budget: count,
   failingSeeds: z.optional(z.array(z.number())),
-  opponent: z.optional(z.object({ baseline })),
+  opponent: z.optional(z.object({ baseline: z.optional(baseline), probes: z.optional(z.array(probe)) })),
   sharesData: z.optional(z.boolean()),
   listsHandlerErrors: z.optional(z.boolean()),
   sharesCode: z.optional(z.boolean()),

@@ -254,3 +254,46 @@ test("it also has a status that ends no operation, so that the client only retri
     ]
   `);
 });
+
+test("the story of a missed deadline begins with the oldest request that a fault left open", () => {
+  const code = `return {
+    api: () => async ({ url }) => {
+      const order = url.split("/").pop();
+      await fetch("http://db/open/" + order);
+      await fetch("http://db/close/" + order);
+      return new Response("done");
+    },
+    db({ report }) {
+      let open = 0;
+      return ({ url }) => {
+        report({ open: (open += url.includes("open") ? 1 : -1) });
+        return new Response("ok");
+      };
+    },
+  }`;
+  const eventually = { "no order stays open": { withinMs: 10_000, holds: ([, db]) => db.state.open === 0 } };
+  const { protocol, nodes } = servicesIn(code, { eventually });
+  const lines = [0, 500, 1_000, 3_000].map((atMs) => ({
+    client: "Ann",
+    atMs,
+    at: "api",
+    operation: { method: "POST", path: `/orders/${atMs}` },
+  }));
+  const faults = [drop("db", "api", { nth: 3 }), drop("db", "api", { nth: 4 })];
+  const scenarios = { scenario: { workload: scripted(lines, { patienceMs: 200 }), faults, calmAtMs: 2_000 } };
+  const text = judgmentText(
+    testService(protocol, { nodes, model, specification: null, seeds: 0, scenarios }),
+  );
+  expect(text.split("Events that led to it:\n")[1].match(/(?<=^ {4}).*/gm)).toMatchInlineSnapshot(`
+    [
+      "The oldest request that a fault left open is Ann-2, POST /orders, sent at 500 ms.",
+      "At 40.001 ms api → db: GET /close/0 → 200 ok; db reports open 1 → 0; api continues at line 5 of test.",
+      "At 510 ms Ann → api: POST /orders/500 → no answer so far (request Ann-2).",
+      "At 520 ms api → db: GET /open/500 → 200 ok, but the answer is lost; db reports open 0 → 1.",
+      "At 1010 ms Ann → api: POST /orders/1000 → no answer so far (request Ann-3).",
+      "At 1020 ms api → db: GET /open/1000 → 200 ok, but the answer is lost; db reports open 1 → 2.",
+      "At 3040 ms api → db: GET /close/3000 → 200 ok; db reports open 3 → 2.",
+      "The property stays false for 10 s, until its deadline.",
+    ]
+  `);
+});

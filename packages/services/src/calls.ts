@@ -107,7 +107,7 @@ export class Calls {
     requireAwaited(pathname + search, "the URL");
     const to = this.nodeAt(hostname);
     const { signal } = request;
-    const { run, site, timers, platform, effects } = this.process;
+    const { run, site, answerLine, timers, platform, effects } = this.process;
     if (signal.aborted) run.noteAbortedCall(to, site);
     signal.throwIfAborted();
     const content = contentOf(request);
@@ -167,6 +167,7 @@ export class Calls {
     signal.addEventListener("abort", abort);
     this.open.set(id, { to, end, disconnect });
     run.connections?.open(message, to);
+    if (answerLine !== null) run.noteAnswerCall(answerLine, line);
     effects.push(sending);
   }
 

@@ -129,8 +129,13 @@ export function protocolOf<Facts>(
   checkedOptions("defineServices", options, ["name", "entry", "crashes", "startDate", ...passedOn]);
   const { entry = names[0]!, view = viewOf, crashes, startDate, ...rest } = options;
   const isLoaded = Object.values(services).some((service) => placeInStack in service);
+  const nameAt = (node: string) =>
+    [node, node.replace(/[ _-]?\d+$/, "")].find((name) => names.includes(name)) ??
+    (names.length === 1 ? entry : undefined);
+  const isEntry = (node: string) => clients.mayAskAnyNode || nameAt(node) === entry;
   const surroundings = {
     ...readSurroundings({ crashes, startDate }, isLoaded),
+    isEntry,
     ...(isLoaded && { writtenTimesMs: Object.values(services).flatMap(writtenTimesOf) }),
     ...(patienceMs !== undefined && { patienceMs }),
     ...(tables && { tables }),
@@ -138,9 +143,6 @@ export function protocolOf<Facts>(
   if (!names.includes(entry))
     throw new Mistake(`defineServices({ entry }) is "${entry}": use one of ${names.join(", ")}.`);
 
-  const nameAt = (node: string) =>
-    [node, node.replace(/[ _-]?\d+$/, "")].find((name) => names.includes(name)) ??
-    (names.length === 1 ? entry : undefined);
   const begin = (snapshot: Snapshot | null, { self }: Context): AnyStep => {
     if (nameAt(self) === undefined)
       throw new Mistake(
@@ -187,9 +189,8 @@ export function protocolOf<Facts>(
     },
     onTimer: timerHandlers(),
     onRequest(state, request, context) {
-      if (clients.mayAskAnyNode || nameAt(context.self) === entry)
-        return advance(state, context, ({ server }) => server!.perform(request));
-      const node = context.cluster.find((other) => nameAt(other) === entry);
+      if (isEntry(context.self)) return advance(state, context, ({ server }) => server!.perform(request));
+      const node = context.cluster.find(isEntry);
       return advance(state, context, ({ process }) => process.effects.push(redirect(request.id, node)));
     },
   }) as ServiceProtocol<Untyped>;

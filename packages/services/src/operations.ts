@@ -97,7 +97,9 @@ export function redirected(request: Incoming, status: number, path: string): Inc
 function outcomeOf(id: string, response: Response): Effect[] {
   const { status } = response;
   if (status < 400) return [reply(id, resultOf(response))];
-  return status < 500 || status === 503 ? [refuse(id, resultOf(response) ?? status)] : [];
+  return status < 500 || status === 503
+    ? [{ type: "refuse", id, error: resultOf(response) ?? status, status }]
+    : [];
 }
 
 function resultOf(response: Response, parse: (text: string) => unknown = JSON.parse): unknown {

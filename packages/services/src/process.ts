@@ -47,7 +47,7 @@ export class Process {
   /** What `Date.now()` is when the node's clock shows 0. */
   readonly epochMs: number;
   /** What `performance.now()` is when the node's clock shows 0. */
-  startupMs = 0;
+  startupMs: number;
   /** Null unless the service is a loaded module. */
   platform: Platform | null = null;
   /** Lets the loader see each error of `noticeError` before the service does. */
@@ -64,6 +64,8 @@ export class Process {
   /** The place in the user's code that ran last, and the first `await` that was resumed. */
   site: Site = null;
   resumedAt: Site = null;
+  /** The line of an exercise's answer whose call has led to the running code, even through the lesson's functions. */
+  answerLine: number | null = null;
   /** Whether the generator of an async function has stopped at an `await`, rather than at a `yield`. */
   isAwaiting = false;
   awaitedAt: Site = null;
@@ -85,7 +87,9 @@ export class Process {
     this.run = run;
     this.service = service;
     this.reports = run.begin(this.name);
-    this.epochMs = run.surroundings.epochMs;
+    const offsetMs = run.surroundings.clockOffsetsMs?.[this.name] ?? 0;
+    this.epochMs = run.surroundings.epochMs + offsetMs;
+    this.startupMs = offsetMs;
     this.random = randomFrom(seed);
     this.disk = new Disk(this, snapshot);
     // A late answer to a call of an earlier life must match no call of this one.
@@ -179,6 +183,7 @@ export class Process {
       const jobs = this[queue];
       this[queue] = [];
       for (const job of jobs) {
+        this.answerLine = null;
         job();
         if (this.failure !== null) throw this.failure.error;
       }

@@ -147,11 +147,14 @@ export class Server {
       if (isBug(error)) process.stop(error);
       process.loggedBug = null;
       countError(process, "threw", error);
-      if (error instanceof Response)
+      if (error instanceof Response) {
+        const operation = kindOfOperation({ method, path });
         process.run.warn({
-          message: `The service "${process.name}" throws a Response for ${kindOfOperation({ method, path })}, and so answers with the status 500.`,
+          message: `The service "${process.name}" throws a Response for ${operation}, and so answers with the status 500.`,
           hint: "Return the Response instead of throwing it.",
+          operation,
         });
+      }
       const message = wordsOf(error);
       const place = process.throwSites.get(error) ?? { site: process.site, isAwaited: false };
       const thrown = { node: process.name, message: explained(error), ...place, error };

@@ -62,6 +62,41 @@ test("a test of progress alone can pass or fail, and a pass says that no answer 
   expect(judged(shop(""), { wrongHistory: () => null }, {}).text).not.toContain("no answer was checked");
 });
 
+test.each([
+  ["generated", {}],
+  [
+    "scripted",
+    { workload: scripted([{ client: "c1", atMs: 0, at: "api2", operation: order }], { retries: 99 }) },
+  ],
+])("%s clients ask only the nodes of the entry service, also in a shrunk run", (_, clients) => {
+  const code = `return {
+    api({ report }) {
+      const counts = {};
+      return ({ headers }) => {
+        const key = headers.get("idempotency-key");
+        report({ tries: (counts[key] = (counts[key] ?? 0) + 1) });
+        return new Promise(() => {});
+      };
+    },
+    db: () => () => new Response(""),
+  }`;
+  const { protocol } = servicesIn(code, {
+    always: { few: (all) => all.every(({ state }) => !(state.tries > 2)) },
+  });
+  const options = {
+    nodes: ["db", "api1", "api2"],
+    specification: null,
+    mix: [{ operation: order }],
+    harsh: [],
+  };
+  for (const shrinks of [false, true]) {
+    const [{ reason, shows }] = testService(protocol, { ...options, ...clients, shrink: shrinks }).findings;
+    const { envelopes, nodes } = shows.data;
+    expect(reason).toBe("few");
+    expect(new Set(envelopes.map(({ to }) => nodes[to]))).toEqual(new Set(["api1", "api2"]));
+  }
+});
+
 test("each route must succeed", () => {
   const mix = [{ operation: order }, { operation: { ...order, path: "/api/carts" }, weight: 4 }];
   const code = shop(`if (request.url.endsWith("orders")) return new Response("", { status: 404 })`);

@@ -7,6 +7,7 @@ import { isLocked } from "./accepted.ts";
 import { isExpected, outsideScenery, withFirstChange } from "./blame.ts";
 import { chainFor, chainShown, type Notebook, type WrittenOrder } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit } from "./environment.ts";
+import { findPattern } from "./find-pattern.ts";
 import { missingAnswer } from "./graded.ts";
 import type { Lesson } from "./lesson.ts";
 import { drawnRun } from "./lesson-state.ts";
@@ -27,8 +28,9 @@ export function cellJobs(
   lesson: Pick<Lesson, "ancestors" | "fitsTogether" | "exercises"> = {},
 ): Jobs<Notebook | WrittenOrder> {
   const cellOf = (id: string) => cells.find((cell) => cell.id === id);
+  const exerciseOf = (test: string) => lesson.exercises?.find(({ id }) => id === parseTestId(test));
   function describeOpponent(cell: string) {
-    const baseline = lesson.exercises?.find(({ id }) => id === parseTestId(cell))?.baseline;
+    const baseline = exerciseOf(cell)?.baseline;
     return baseline && { opponent: { baseline } };
   }
   return {
@@ -59,15 +61,18 @@ export function cellJobs(
           if (error !== null) return { ...endWith(failure(id, error)), isBarred: true };
           const missing = missingAnswer(store.get(), id, chain);
           if (missing !== null) return { result: failure(id, missing), chain };
+          const request = { chain: withNodeMemory(store.get(), chain), seed, budget };
           const result = await execute({
-            chain: withNodeMemory(store.get(), chain),
-            seed,
-            budget,
+            ...request,
             ...describeOpponent(id),
             ...(sharesData && { sharesData }),
             ...(edits.length > 0 && { listsHandlerErrors: true }),
           });
-          return endWith(await explain(result, chain, sources));
+          const known = exerciseOf(id)?.probes;
+          const pattern =
+            known &&
+            (await findPattern(result, known, (probes) => execute({ ...request, opponent: { probes } })));
+          return { ...endWith(await explain(result, chain, sources)), ...(pattern && { pattern }) };
         },
       };
     },

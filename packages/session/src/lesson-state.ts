@@ -1,4 +1,5 @@
 /** The state of a lesson, a lab or a notebook in one tab: edits, runs, outputs, answers. `reduce.ts` changes it. */
+import type { Pattern } from "@lightcone/cells/exercises";
 import type { LessonInput } from "@lightcone/mdx";
 import type { CellResult, CellSource, CaughtName, Output } from "./result.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
@@ -39,6 +40,8 @@ export type SettledRun =
       readonly edits?: readonly CellSource[];
       /** The sources did not run, because they do not fit together. */
       readonly isBarred: boolean;
+      /** How the answer to an exercise has failed. */
+      readonly pattern?: Pattern;
       /** The result was recorded in advance for these values of the inputs. */
       readonly isRecorded?: true;
       /** The run whose output stays, because this one was cut short before it showed anything. */

@@ -1,4 +1,5 @@
 /** A lesson as its page has it: cells, inputs, exercises and questions. */
+import type { Probe } from "@lightcone/base";
 import type { Translation } from "@lightcone/base";
 import type { LessonCell, LessonExercise, LessonInput, LessonQuestion } from "@lightcone/mdx";
 import { parseTestId, toTestId } from "@lightcone/cells/exercises";
@@ -95,9 +96,14 @@ export type ExerciseData = Pick<
   /** Its address, if this page is an embed that does not show it. */
   readonly href?: string;
   readonly hintsHtml: readonly string[];
-  /** Feedback on known reasons for failure, which are written as `listReasons` returns them. */
+  /** The counterexamples of its wrong answers. Missing if its mistakes have no patterns. */
+  readonly probes?: readonly Probe[];
+  /** The known mistakes. The reason and the feedback are empty for those whose evidence explains them. */
   readonly wrong: readonly {
+    /** As `listReasons` returns it. */
     readonly reason: string;
+    /** The hashes of the patterns of the wrong answers with this mistake. */
+    readonly patterns?: readonly string[];
     readonly feedbackHtml: string;
     /** The pieces of code without which the feedback does not fit an answer. */
     readonly presumes?: readonly string[];

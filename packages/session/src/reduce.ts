@@ -171,6 +171,7 @@ function reduceRun(run: Run, action: RunAction): Run {
         chain: action.chain,
         ...(action.edits?.length && { edits: action.edits }),
         isBarred: action.isBarred === true,
+        ...(action.pattern && { pattern: action.pattern }),
         ...(action.isRecorded && { isRecorded: true }),
         ...(isCutShort(action.result) && { kept: drawnRun(run) }),
       };

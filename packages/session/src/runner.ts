@@ -1,5 +1,5 @@
 /** Runs jobs in one sandbox, one at a time, and reports them to the store. The session says what a job is. */
-import { parseTestId } from "@lightcone/cells/exercises";
+import { parseTestId, type Pattern } from "@lightcone/cells/exercises";
 import type { Setting } from "@lightcone/cells/input-values";
 import { type Answer, refuse } from "@lightcone/contract";
 import type { EntryPointCode, Forecast, Sandbox } from "@lightcone/sandbox";
@@ -60,6 +60,8 @@ export type Ending = {
   readonly edits?: readonly CellSource[];
   /** The cell shows the lesson's version instead of this result. */
   readonly isSetAside?: boolean;
+  /** How the answer to an exercise has failed. */
+  readonly pattern?: Pattern;
 };
 
 type Job<Tools, Outcome> = {

@@ -3,7 +3,7 @@
  * Learners only need `index.ts`.
  */
 export { builtInClient } from "./clients/client.ts";
-export { type Script, scriptOf } from "./clients/scripted.ts";
+export { followScript, type Script, scriptOf, withEntries } from "./clients/scripted.ts";
 export { checkWorkload, clientNames } from "./clients/workload.ts";
 export {
   callAt,
@@ -77,13 +77,13 @@ export type { SceneFault } from "./views/scene-faults.ts";
 export { endOfRun } from "./views/narration.ts";
 export type { HandlerError, RouteErrors } from "./trace/trace.ts";
 export { type Interceptor, type SentMessage, UnseenRun } from "./engine/unseen-run.ts";
-export { isRedirect } from "./clients/redirect.ts";
-export type { Rest } from "./clients/workload.ts";
+export { chooseNode, isRedirect } from "./clients/redirect.ts";
+export type { Ending, Repeats, Rest } from "./clients/workload.ts";
 export { type Draws, drawsOf, shuffled } from "./faults/random-plan.ts";
 export { deferRun } from "./runs/defer-run.ts";
 export { shownRunOf } from "./trace/shown-run.ts";
 export type { StoredGoal } from "./views/goal.ts";
-export { guestPatienceMs } from "./clients/guests.ts";
+export { guest, guestPatienceMs } from "./clients/guests.ts";
 export type { StoredAction, StoredMove } from "./views/moves.ts";
 export { withPhrases } from "./views/phrased.ts";
 export { withAppearance } from "./views/with-appearance.ts";
@@ -145,6 +145,11 @@ export { middleOfBin } from "./sweep/bins.ts";
 export { meanInterval } from "./sweep/intervals.ts";
 export { addRun, emptySummary, type RunReport } from "./sweep/summary.ts";
 export { linksOf } from "./trace/execution-links.ts";
+export { endOf, isCut, throwingEvent } from "./trace/end-of-run.ts";
+export { keepsPast } from "./trace/keeps-past.ts";
+export { heldUntil, isBetween, medianDelay, severs } from "./trace/links-and-cuts.ts";
+export { type TimerEnd, timerEnds, type TimerOutcome } from "./trace/timer-ends.ts";
+export { defaultRoleAndTerm } from "./views/default-role.ts";
 export { packExecution } from "./trace/packed/packed-execution.ts";
 export type { Appearance } from "./views/appearance.ts";
 export type { PackedExecution } from "./trace/packed/packed-execution.ts";

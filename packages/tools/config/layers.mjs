@@ -50,25 +50,31 @@ export const layers = {
   opponent: {
     folder: "packages/opponent",
     platform: "pure",
-    imports: ["diagrams", "contract", "checkers", "simulation"],
+    // Code that decides a verdict imports no code that draws.
+    imports: ["contract", "checkers", "simulation"],
+  },
+  games: {
+    folder: "packages/games",
+    platform: "pure",
+    imports: ["opponent", "diagrams", "contract", "checkers", "simulation"],
   },
   sandbox: { folder: "packages/sandbox", platform: "browser", imports: ["cells", "contract"] },
   mdx: { folder: "packages/mdx", platform: "node", imports: ["cells", "contract"] },
   session: {
     folder: "packages/session",
     platform: "browser",
-    imports: ["sandbox", "opponent", "diagrams", "mdx", "cells", "contract"],
+    imports: ["sandbox", "games", "diagrams", "mdx", "cells", "contract"],
     forbidden: ["react", "react-dom"],
   },
   components: {
     folder: "packages/components",
     platform: "browser",
-    imports: ["session", "sandbox", "opponent", "diagrams", "mdx", "cells", "contract"],
+    imports: ["session", "sandbox", "games", "diagrams", "mdx", "cells", "contract"],
   },
   cells: {
     folder: "packages/cells",
     platform: "pure",
-    imports: ["opponent", "protocols", "services", "contract", "checkers", "explorer", "simulation"],
+    imports: ["games", "protocols", "services", "contract", "checkers", "explorer", "simulation"],
   },
   content: {
     folder: "content",
@@ -78,7 +84,7 @@ export const layers = {
   authoring: {
     folder: "packages/authoring",
     platform: "node",
-    imports: ["mdx", "cells", "opponent", "diagrams", "protocols", "contract", "checkers", "simulation"],
+    imports: ["mdx", "cells", "games", "diagrams", "protocols", "contract", "checkers", "simulation"],
   },
   "site-builder": {
     folder: "packages/site-builder",
@@ -128,7 +134,7 @@ export const layers = {
       "cli",
       "config",
       "mdx",
-      "opponent",
+      "games",
       "sandbox",
       "protocols",
       "services",
@@ -183,4 +189,5 @@ export const corePackages = [
   "contract",
   "diagrams",
   "opponent",
+  "games",
 ];

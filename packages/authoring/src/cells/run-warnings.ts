@@ -23,22 +23,22 @@ export function runWarnings(lesson: LessonIR, results: readonly CellResult[]): P
 export function warningProblem(
   lesson: LessonIR,
   cell: LessonCell,
-  { message, hint, key }: RunWarning,
+  { message, hint, key, operation }: RunWarning,
 ): Problem {
   const words = { severity: "warning", message, hint, cause: message } as const;
   for (const one of [cell, ...lesson.cells]) {
     const code = maskComments(one.source);
-    const offset = key === undefined ? offsetOfThrow(code, message) : code.indexOf(JSON.stringify(key));
+    const offset = key === undefined ? offsetOfThrow(code, operation) : code.indexOf(JSON.stringify(key));
     if (offset !== -1) return inCell(lesson, one, toPlace(one.source, offset), words);
   }
   return inCell(lesson, cell, { line: 1, column: 1 }, words);
 }
 
-/** The throw in the route that the message names, or else that route, or else the only throw. */
-function offsetOfThrow(code: string, message: string): number {
+/** The throw in the route of this operation, or else that route, or else the only throw. */
+function offsetOfThrow(code: string, operation: string | undefined): number {
   const throws = [...code.matchAll(/\bthrow\s+(?:new\s+)?Response\b/g)].map(({ index }) => index);
   const routes = [...code.matchAll(/"([A-Z]+ \/[^"]*)"\s*[:(]/g)];
-  const place = routes.findIndex(([, name]) => message.includes(` ${name},`));
+  const place = routes.findIndex(([, name]) => name === operation);
   if (place === -1) return throws.length === 1 ? throws[0]! : -1;
   const start = routes[place]!.index;
   const end = routes[place + 1]?.index ?? code.length;

@@ -122,6 +122,7 @@ export async function runLesson(
       recorded: recorded?.judged ?? [],
       quick,
       isThorough: recorded !== undefined && !quick,
+      keepsProbes: recorded !== undefined,
     });
     problems.push(...inAnswers, ...warnings);
     if (problems.some(isError) || countParts(sound) < countParts(lesson)) return failure(results);

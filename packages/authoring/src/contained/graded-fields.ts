@@ -19,6 +19,7 @@ const ofFinding = {
   tested: false,
   prints: false,
   thrown: false,
+  lines: false,
   canRerun: false,
 } as const satisfies Record<keyof Finding, boolean>;
 
@@ -31,6 +32,8 @@ const ofJudgment = {
   fingerprint: false,
   rules: false,
   failingRoutes: false,
+  probes: false,
+  isOfServices: false,
 } as const satisfies Record<Exclude<keyof Judgment, "findings">, boolean>;
 
 type Chosen<Table> = { [Field in keyof Table]: Table[Field] extends true ? Field : never }[keyof Table];

@@ -56,8 +56,8 @@ export type TestResult = (Judged | z.infer<typeof withoutJudgment>) & {
 export type Options = Pick<ExecuteOptions, "stallSeconds" | "division"> & {
   readonly cache?: Pick<ResultCache, "get" | "set"> | undefined;
   readonly limits?: ProcessLimits;
-  /** Is called after each test, with the number of those that have not finished. */
-  readonly onResult?: ((left: number) => void) | undefined;
+  /** Is called after each test. */
+  readonly onResult?: (() => void) | undefined;
 };
 
 /**
@@ -79,13 +79,12 @@ export async function runBundled(
 
   const results = new Map<string, TestResult>();
   const waiting = [...new Map(requests.map((request) => [JSON.stringify(request), request]))];
-  const all = waiting.length;
   const work = async () => {
     const runner = openLane(stallSeconds, limits);
     try {
       for (let next = waiting.shift(); next; next = waiting.shift()) {
         results.set(next[0], await run(next[1], runner));
-        onResult?.(all - results.size);
+        onResult?.();
       }
     } finally {
       waiting.length = 0; // after an error, the other runners end too

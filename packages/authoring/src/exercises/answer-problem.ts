@@ -1,6 +1,5 @@
 /** The author's answers to an exercise, and the verdicts that they must get. */
 import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/mdx";
-import { findFeedback } from "@lightcone/cells/exercises";
 import type { CellResult } from "@lightcone/cells/runtime";
 import type { Problem } from "../course/problem.ts";
 import { complaintsOf, readJudgmentIn } from "./judgment.ts";
@@ -19,13 +18,12 @@ export const variantsOf = ({ start, solution, right, wrong }: LessonExercise): V
   ...wrong.map(({ file, text, name }) => ({ file, text, role: "wrong" as const, name })),
 ];
 
-/** The problem with the verdict on one answer, if there is one. `wrong` has the reasons that the feedback explains. */
+/** The problem with the verdict on one answer, if there is one. */
 export function problemOf(
   lesson: LessonIR,
   exercise: LessonExercise,
   { role, name, file }: Variant,
   result: CellResult,
-  wrong: Readonly<Record<string, string>> | null,
 ): Problem | null {
   const { id, test, finalTest, wrong: answers } = exercise;
   const judge = isJudgedByScene(exercise) ? "the scene's checks" : "the test";
@@ -73,21 +71,11 @@ export function problemOf(
       ...(role === "start" ? unrefutedStarter(exercise, judgment) : unrefutedAnswer(judgment)),
     };
   }
-  if (role === "start" || isFinal) return null; // the page has no feedback on these
-  if (wrong === null) return null; // in the first format, answers may share their first reason
-  const { feedback, like } = answers.find((answer) => answer.name === name)!;
-  const known = Object.entries(wrong).map(([of, reason]) => ({ of, reason }));
-  const shown = findFeedback(judgment.signature, known)?.of ?? null;
-  if (shown === (feedback === "" ? like : name)) return null;
-  const message =
-    shown === null
-      ? `readers who give this answer do not see the feedback of wrong-${like}.ts`
-      : `this wrong answer fails for the same reason as wrong-${shown}.ts, so readers would see the feedback of that file`;
+  const like = role === "wrong" ? answers.find((answer) => answer.name === name)!.like : null;
+  if (isFinal || !answers.some((answer) => answer.name === like && answer.feedback === "")) return null;
   const hint =
-    shown === null
-      ? "The two fail for different reasons. Write feedback for this answer, or `@evidence` if the evidence is enough."
-      : `Make the check give them different reasons, with \`fails(sentence, { reason })\`. If that feedback is true here too, begin the file with \`/** @like wrong-${shown} */\`.`;
-  return at(file, message, hint, complaintsOf(judgment));
+    "Name a wrong answer with a comment of its own, or write `@evidence` if the evidence is enough.";
+  return at(file, `wrong-${like}.ts has no feedback to share`, hint);
 }
 
 const nouns = {

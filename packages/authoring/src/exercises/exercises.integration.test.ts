@@ -31,16 +31,14 @@ describe("check", () => {
       "content/lessons/broken/exercises/easy/start.ts:1:1  the initial code of `easy` passes",
       "content/lessons/broken/exercises/easy/solution.ts:1:1  the solution of `easy` fails",
       "content/lessons/broken/exercises/twins/right-seven.ts:1:1  this right answer of `twins` fails",
-      "content/lessons/broken/exercises/twins/wrong-five.ts:1:1  this wrong answer fails for the same reason as wrong-one.ts, so readers would see the feedback of that file",
       "content/lessons/broken/exercises/twins/wrong-right.ts:1:1  this wrong answer of `twins` passes",
-      "content/lessons/broken/exercises/twins/wrong-three.ts:1:1  this wrong answer fails for the same reason as wrong-one.ts, so readers would see the feedback of that file",
+      "content/lessons/broken/exercises/twins/wrong-three.ts:1:1  wrong-five.ts has no feedback to share",
       "content/lessons/broken/exercises/throws/test.ts:1:1  the test of `throws` returns no judgment",
       expect.stringMatching(
         /^content\/lessons\/broken\/exercises\/throws\/wrong-throws\.ts:2:\d+ {2}this wrong answer of `throws` cannot be judged: SyntaxError/,
       ),
     ]);
     expect(printed).toContain("✗ it is even: 3 is odd.");
-    expect(printed).toContain("different reasons, with `fails(sentence, { reason })`.");
   });
 });
 

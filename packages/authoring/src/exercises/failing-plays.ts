@@ -14,14 +14,9 @@ export const complaintsWithPlays = (findings: readonly Finding[]): string[] =>
 export const runOf = ({ shows }: Finding): Execution | null =>
   shows?.type === "execution" ? readExecution(shows.data) : null;
 
-/** The clues name all moves of the opponent. If they are short and the check gives no advice, they are in `advice`. */
-function playOf({ account, says }: Finding): string | null {
-  if (account === undefined) return null;
-  const { clues, advice } = account;
-  if (clues !== undefined) return clues;
-  if (advice !== undefined && !says?.endsWith(advice)) return advice;
-  return "This happens without any move of the opponent.";
-}
+/** The clues name all moves of the opponent. */
+const playOf = ({ account }: Finding): string | null =>
+  account === undefined ? null : (account.clues ?? "This happens without any move of the opponent.");
 
 /** The results and the last states. A check compares them with something, and its own sentence may hide the difference. */
 function endOf(finding: Finding): string | null {

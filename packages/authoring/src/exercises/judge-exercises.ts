@@ -8,6 +8,13 @@ import { execute } from "../execute/execute.ts";
 import { type Problem, type Stage } from "../course/problem.ts";
 import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
 import { withFinalTest } from "./final-test.ts";
+import {
+  collectProbes,
+  findPatterns,
+  type Patterns,
+  type Refuted,
+  warnOfAlikeAnswers,
+} from "./find-patterns.ts";
 import { judgeRequest } from "./judge-request.ts";
 import { isOnlyUntested, readJudgmentIn } from "./judgment.ts";
 import { findMissingNames } from "./missing-names.ts";
@@ -17,7 +24,7 @@ import { untestedProblem } from "./untested-problem.ts";
 import { errorOrigin, failureAtOrigin } from "../cells/cell-problems.ts";
 
 /** The verdicts on the author's answers to an exercise. */
-export type JudgedExercise = {
+export type JudgedExercise = Partial<Patterns> & {
   readonly id: string;
   /** The verdict on the reference solution. All answers that pass have the same one. */
   readonly solution: string;
@@ -40,19 +47,28 @@ type Scope = {
   readonly quick?: boolean | undefined;
   /** Whether the opponent attacks a solution for longer than a reader's answer. */
   readonly isThorough?: boolean;
+  /** Whether to replay the recorded probes, which the page has, instead of storing new ones. */
+  readonly keepsProbes?: boolean;
 };
 
 /** The shares of the usual budget with which the opponent attacks a solution. */
 const EFFORT = { quick: 0.05, thorough: 4 };
 
 /**
- * Judges all answers to the exercises of a lesson. Right answers must pass, and the others must fail. Each wrong answer must fail for
- * the reason that its own feedback explains. The published code of other exercises must not pass a graded one.
+ * Judges all answers to the exercises of a lesson. Right answers must pass, and the others must fail.
+ * The published code of other exercises must not pass a graded one.
  */
 export async function judgeExercises(
   lesson: LessonIR,
   options: ExecuteOptions,
-  { course, recorded = [], quick = false, isThorough = false, only = lesson.exercises }: Scope = {},
+  {
+    course,
+    recorded = [],
+    quick = false,
+    isThorough = false,
+    keepsProbes = quick,
+    only = lesson.exercises,
+  }: Scope = {},
 ): Promise<{ readonly judged: readonly JudgedExercise[]; readonly problems: readonly Problem[] }> {
   const exercises = only.map((exercise) => ({
     exercise,
@@ -74,7 +90,7 @@ export async function judgeExercises(
     const final = await runFinalTest(lesson, exercise, own, options);
     const decided = own.map((one) => final.find(({ variant }) => variant === one.variant) ?? one);
     const failing = before?.failing && { ...(quick && before.failing), ...failingChecks(own) };
-    const inVerdicts = verdictProblems(lesson, decided, failing ? null : wrong);
+    const inVerdicts = verdictProblems(lesson, decided);
     const isNew = ({ message }: Problem) => !inVerdicts.some((problem) => problem.message === message);
     problems.push(...findMissingNames(exercise).filter(isNew), ...inVerdicts);
     const solved = readJudgmentIn(solutionIn(own)!.result);
@@ -82,6 +98,9 @@ export async function judgeExercises(
       const withBaseline = { ...exercise, baseline: findBaseline(exercise) };
       problems.push(...(await findLeakedAnswers(course, lesson, withBaseline, options)));
     }
+    const isExplained = solved?.passes && exercise.wrong.some(({ feedback }) => feedback !== "");
+    const patterns = isExplained ? await updatePatterns(exercise, listRefuted(own), before) : undefined;
+    if (patterns) problems.push(...warnOfAlikeAnswers(exercise, patterns));
     judged.push({
       id: exercise.id,
       solution: solved?.verdict ?? "",
@@ -89,10 +108,29 @@ export async function judgeExercises(
       ...(solved?.baseline && { baseline: findBaseline(exercise) }),
       ...(solved?.rules && { rules: solved.rules }),
       ...(failing && { failing }),
+      ...patterns,
     });
   }
   return { judged, problems };
+
+  async function updatePatterns(
+    exercise: LessonExercise,
+    refuted: readonly Refuted[],
+    before?: JudgedExercise,
+  ) {
+    const probes = keepsProbes ? before?.probes : collectProbes(refuted);
+    if (probes === undefined) return undefined;
+    if (quick && before?.patterns) return { probes, patterns: before.patterns };
+    return findPatterns(lesson, exercise, refuted, probes, options);
+  }
 }
+
+const listRefuted = (tried: readonly Tried[]): Refuted[] =>
+  tried.flatMap(({ exercise, variant, result }) => {
+    const answer = exercise.wrong.find(({ file }) => file === variant.file);
+    const judgment = answer && readJudgmentIn(result);
+    return answer && judgment?.passes === false ? { answer, judgment } : [];
+  });
 
 type Search = {
   /** The recorded baselines that stay in force, by the id of the exercise. Their solutions get only a short attack. */
@@ -130,7 +168,10 @@ async function runTrials(
   async function run(some: readonly Trial[], instruct: (exercise: LessonExercise) => OpponentSettings) {
     const requests = some.map(({ exercise, variant }) => ({
       ...judgeRequest(lesson, exercise, variant.text),
-      ...(exercise.scene !== undefined && { opponent: instruct(exercise) }),
+      opponent: {
+        ...(exercise.scene !== undefined && instruct(exercise)),
+        ...(variant.role === "wrong" && { listsProbes: true }),
+      },
     }));
     const outcomes = requests.length === 0 ? [] : await execute(requests, options);
     return some.map((trial, place): Tried => ({ ...trial, result: outcomes[place]! }));
@@ -145,11 +186,7 @@ const stageOf: Readonly<Record<Variant["role"], Stage>> = {
 };
 
 /** If the solution fails, the answers that fail in the same way say nothing new: the cause is in the test, or in code that they share. */
-function verdictProblems(
-  lesson: LessonIR,
-  tried: readonly Tried[],
-  wrong: JudgedExercise["wrong"] | null,
-): Problem[] {
+function verdictProblems(lesson: LessonIR, tried: readonly Tried[]): Problem[] {
   const solution = solutionIn(tried)!;
   const untested = findUntestedChecks(solution);
   if (untested !== null) return [untested];
@@ -158,7 +195,7 @@ function verdictProblems(
   return tried
     .filter((one) => isSolved || one === solution || failureOf(one) !== failureOf(solution))
     .flatMap((one) => {
-      const problem = verdictProblem(lesson, one, isSolved ? wrong : null);
+      const problem = verdictProblem(lesson, one);
       return problem ? { stage: stageOf[one.variant.role], ...problem, scene: one.exercise.scene } : [];
     });
 }
@@ -170,13 +207,9 @@ function findUntestedChecks({ exercise, result }: Tried): Problem | null {
   return untestedProblem(exercise.test.file, `\`${exercise.id}\``, judgment);
 }
 
-function verdictProblem(
-  lesson: LessonIR,
-  { exercise, variant, result }: Tried,
-  wrong: JudgedExercise["wrong"] | null,
-): Problem | null {
+function verdictProblem(lesson: LessonIR, { exercise, variant, result }: Tried): Problem | null {
   const { error } = result;
-  const problem = problemOf(lesson, exercise, variant, result, wrong);
+  const problem = problemOf(lesson, exercise, variant, result);
   if (problem === null || error === null || error.cell === exercise.id) return problem;
   const missing = findMissingNames(exercise).find(({ file }) => file === variant.file);
   if (missing !== undefined) return missing;

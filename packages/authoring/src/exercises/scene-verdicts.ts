@@ -86,7 +86,9 @@ const evidenceIn = ({ findings }: Judgment) => findings.map(({ check, says }) =>
 /** What to say if the opponent cannot refute a wrong answer. */
 export const unrefutedAnswer = (judgment: Judgment) => ({
   details: evidenceIn(judgment),
-  hint: "Make the scene's checks stricter. If the mistake needs other requests, give the scene `scenarios` with wider `limits`, or a case. If it needs another fault or a second one, allow that in the limits, or allow more `faults` or `moves` in the goal.",
+  hint: judgment.isOfServices
+    ? "Make the scene's checks stricter. If the mistake needs other requests, give the scene `scenarios` with wider `limits`, or a case. If it needs another fault or a second one, allow that in the limits, or allow more `faults` or `moves` in the goal."
+    : "Make the scene's checks stricter. If the mistake needs other requests or other nodes, add such a run to the scene's `cases`. If it needs another fault or a second one, allow more `faults` or `moves` in the goal.",
   isUnrefuted: true,
 });
 

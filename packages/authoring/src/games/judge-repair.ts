@@ -1,6 +1,6 @@
 /** Attacks a stored repair as the page attacks a reader's edit. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { describeLimit, type FoundPlay, type GameSearchResult, searchGame } from "@lightcone/opponent/client";
+import { describeLimit, type FoundPlay, type GameSearchResult, searchGame } from "@lightcone/games/client";
 import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";

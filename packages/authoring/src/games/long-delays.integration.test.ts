@@ -68,7 +68,7 @@ test("long delays refute a wrong answer unasked, and spare the check that the so
   const { run, recording } = doorCourse(short, { ...wrong, ...right });
   expect(await run("record")).toMatch(/^0 /);
   expect(JSON.parse(readFileSync(recording, "utf8"))).toMatchObject({
-    version: 3,
+    version: 4,
     baseline: { violates: [], breaksUnderLongDelays: ["check 2"] },
   });
   expect(await run("check")).toMatch(/^0 [^]*a long delay makes the solution of `visit` fail “Ann enters”/);
@@ -95,7 +95,8 @@ test("longestDelayMs only sets their limit", async () => {
 test("a recording of version 2, which has no baseline, still passes the check", async () => {
   const { run, recording } = doorCourse(short, wrong);
   await run("record");
-  const { baseline: _baseline, ...older } = JSON.parse(readFileSync(recording, "utf8"));
+  const { id, solution, wrong: reasons, test: wordings } = JSON.parse(readFileSync(recording, "utf8"));
+  const older = { id, solution, wrong: reasons, test: wordings };
   writeFileSync(recording, JSON.stringify({ ...older, version: 2, release: "1.4.0" }));
   expect(await run("check", "--quick")).toMatch(/^0 /);
 });

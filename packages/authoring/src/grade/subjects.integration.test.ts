@@ -45,8 +45,8 @@ test("the progress counts the tests of all batches", async () => {
   await run([request(1)]);
   await run([request(2), request(3)]);
   expect(onProgress.mock.calls.flat()).toEqual([
-    "Judging: 1 test finished, 0 waiting",
-    "Judging: 2 tests finished, 1 waiting",
-    "Judging: 3 tests finished, 0 waiting",
+    "Judging: 1 test finished so far",
+    "Judging: 2 tests finished so far",
+    "Judging: 3 tests finished so far",
   ]);
 });

@@ -26,8 +26,7 @@ export async function openRun(
   const bundles = openBundles(library);
   // The results decide which tests follow, so the total is unknown.
   let finished = 0;
-  const onResult = (left: number) =>
-    onProgress?.(`Judging: ${counted(++finished, "test")} finished, ${left} waiting`);
+  const onResult = () => onProgress?.(`Judging: ${counted(++finished, "test")} finished so far`);
   return (requests) => runContained(requests, { ...options, onResult }, bundles);
 }
 

@@ -1,5 +1,4 @@
 /** Computes the recordings of a lesson in memory. Unlike `record`, it checks no types, and it goes on after a failure to find the others. */
-import { isDeepStrictEqual } from "node:util";
 import { isError, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/mdx";
 import type { CourseReader } from "@lightcone/mdx/load";
 import { createNotebook } from "@lightcone/cells";
@@ -93,9 +92,5 @@ async function judge(
   const recorded = await readJudged(course, lesson);
   const { judged, problems } = await judgeExercises(lesson, options, { course, recorded, only: [exercise] });
   const before = recorded.find(({ id }) => id === exercise.id) ?? null;
-  const now = judged[0]!;
-  // Only the first format distinguishes wrong answers that fail for the same first reason, so it stays while it is right.
-  const isKept = before?.failing !== undefined && isDeepStrictEqual(before.failing, now.failing);
-  const recording = recordingOf(lesson, isKept ? { ...now, wrong: before.wrong } : now, before);
-  return { recording, errors: problems.filter(isError) };
+  return { recording: recordingOf(lesson, judged[0]!, before), errors: problems.filter(isError) };
 }

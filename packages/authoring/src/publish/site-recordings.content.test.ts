@@ -211,6 +211,8 @@ test.for(["e2b1c9e", "03b44aab"])(
     expect(printed).toMatch(/^- outputs {2}Computing.*\n$/);
     expect(Object.keys(shown).sort()).toEqual([...recorded.keys()].sort());
     const exercise = `exercises/${lesson.exercises[0].id}`;
-    expect(shown[exercise].wrong).toEqual(JSON.parse(recorded.get(exercise)).wrong);
+    const names = Object.keys(JSON.parse(recorded.get(exercise)).wrong);
+    expect(Object.keys(shown[exercise].wrong)).toEqual(names);
+    expect(new Set(names.map((name) => shown[exercise].patterns[name])).size).toBe(names.length);
   },
 );

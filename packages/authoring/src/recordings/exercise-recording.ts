@@ -30,19 +30,19 @@ async function read(course: CourseReader, lesson: LessonIR, id: string) {
         test: value.test,
         ...(value.baseline && { baseline: value.baseline }),
         ...(value.rules && { rules: value.rules }),
+        ...selectPatterns(value),
       }
     : null;
   return { recorded, release: reading.release, problems: reading.ok ? [] : reading.problems };
 }
 
-export function recordingOf(
-  lesson: LessonIR,
-  { id, solution, wrong, baseline, rules }: JudgedExercise,
-  before: Recorded | null,
-): Recorded {
+const selectPatterns = ({ probes, patterns }: JudgedExercise) => probes && patterns && { probes, patterns };
+
+export function recordingOf(lesson: LessonIR, judged: JudgedExercise, before: Recorded | null): Recorded {
+  const { id, solution, wrong, baseline, rules } = judged;
   const { test } = lesson.exercises.find((exercise) => exercise.id === id)!;
   const recording = { id, solution, wrong, test: wordingsOf(test.text, before?.test) };
-  return { ...recording, ...(baseline && { baseline }), ...(rules && { rules }) };
+  return { ...recording, ...(baseline && { baseline }), ...(rules && { rules }), ...selectPatterns(judged) };
 }
 
 /** The recorded verdicts on the exercises of a lesson. */
@@ -87,7 +87,10 @@ export async function judgedDrift(
     const { position } = exercise;
     const { recorded, release, problems: unread } = await read(course, lesson, one.id);
     problems.push(...unread);
-    const comparable = recorded === null ? one : { ...one, baseline: omitUnrecorded(one, recorded) };
+    // Another release may replay the probes differently. A build then finds new ones.
+    const excused = recorded && release !== thisRelease && selectPatterns(recorded);
+    const comparable =
+      recorded === null ? one : { ...one, baseline: omitUnrecorded(one, recorded), ...excused };
     const [before, now] =
       recorded && one.failing
         ? [failingIn(recorded), one.failing]

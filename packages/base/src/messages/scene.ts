@@ -129,6 +129,10 @@ export const sceneMessages = {
       one: "The code withstands {count} generated scenario with {customers}.",
       other: "The code withstands {count} generated scenarios with up to {customers}.",
     },
+    holdsWithoutCustomers: {
+      one: "The code withstands {count} generated scenario.",
+      other: "The code withstands {count} generated scenarios.",
+    },
     holdsInThisRun: "All checks hold in this run.",
     customerCount: { one: "{count} customer", other: "{count} customers" },
     tooBusy: "The code does so much work that the opponent could not finish its test.",
@@ -151,6 +155,9 @@ export const sceneMessages = {
     limitPause: "Pauses can stop {peers} for up to {time}.",
     limitCrash:
       "Crashes can stop {peers} for up to {time}. A service that crashes loses its variables, and perhaps its latest messages to other services.",
+    limitLastingCrash:
+      "Crashes can stop {peers} forever. Any of the messages that a service is sending at that moment may get lost.",
+    limitClocks: "The clock of each service can be up to {time} ahead or behind.",
     limitPerCall: {
       one: "A call, its retries and their answers suffer that at most once together.",
       other: "A call, its retries and their answers suffer that at most {count} times together.",
@@ -169,17 +176,26 @@ export const sceneMessages = {
       "A customer gives up after {time}, except in a scenario in which a fault holds up a message or a service.",
 
     // The story of a generated scenario
-    beginsWith: "{actor} begins with {changes}.",
+    clockAhead: "The clock of {peer} is {span} ahead.",
+    clockBehind: "The clock of {peer} is {span} behind.",
+    stateBegins: "At the start, “{name}” is {value} on the node {node}.",
+    factIs: "For {client}, “{name}” is {value}.",
+    isTrue: "true",
+    isFalse: "false",
+    isEmpty: "empty",
     customerSends: "At {time}, {client} sends “{request}” to {peer}.",
     crowdSends: "At {time}, {count} customers send requests such as “{request}”.",
     crowdSendsWithin: "From {time} on, {count} customers send requests such as “{request}” within {span}.",
-    withFacts: "The opponent has chosen {changes}.",
     passesMidnight: "Midnight is a moment away.",
     callTo: "the call “{request}” from {sender} to {peer}",
     answerOf: "the answer from {sender} to {peer} about “{request}”",
     messageLost: "At {time}, {message} gets lost.",
     messageLate: "At {time}, {message} is delayed by {span}.",
     crashesFor: "At {time}, a crash stops {peer} for {span}.",
+    crashesForever: "At {time}, a crash stops {peer} forever.",
+    crashLoses: "The crash loses {message}.",
+    otherMessages: { one: "one more message", other: "{count} more messages" },
+    attemptsDiffer: "Two attempts of “{request}” differ in {name}, which is first {first} and then {second}.",
     pausesFor: "At {time}, a pause stops {peer} for {span}.",
     messagesLost: "{count} messages from {actor} to {peer} get lost.",
     messagesLate: "{count} messages from {actor} to {peer} are up to {span} late.",
@@ -345,6 +361,7 @@ export const sceneMessages = {
     clients: { one: "{count} client", other: "{count} clients" },
     nothingSent: "No message is sent in this run.",
     checkFailsHere: "The check fails here.",
+    didWrong: "The mistake is at {node}.",
     omittedMessages: {
       one: "The diagram leaves out {count} message.",
       other: "The diagram leaves out {count} messages.",

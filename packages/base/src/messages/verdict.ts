@@ -19,6 +19,11 @@ export const verdictMessages = {
     missesDeadline: "This run misses the deadline of {time} for the goal “{goal}”.",
     neverReaches: "This run never reaches the goal “{goal}”.",
     stepBack: "The earlier steps of the run show how this came about.",
+    callingLines: "The calls in this run come from these lines of your code:",
+    lineNumber: "line {number}",
+    stepsToFailure: "The steps that lead to the failure",
+    stepColumn: "Step",
+    firstStep: "At the start",
     moreClues: "More clues",
     // The parts of the sentences about a wrong answer. Each of the three clauses can fill {wrong} or {other}.
     nothing: "nothing",

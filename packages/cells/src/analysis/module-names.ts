@@ -11,7 +11,7 @@ export const servicesModule = "lightcone/services";
 export const opponentModule = "lightcone/diagrams/opponent";
 
 const otherWorkspaceNames: Readonly<Record<string, string>> = {
-  [opponentModule]: "@lightcone/opponent",
+  [opponentModule]: "@lightcone/games",
   "lightcone/matrix": "@lightcone/protocols/matrix",
 };
 

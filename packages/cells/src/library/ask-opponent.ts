@@ -1,6 +1,6 @@
 /** Passes a question about a game to the opponent, whose code the page sends only along with such a question. */
 import type { Answer, GameQuestion, Question } from "@lightcone/contract";
-import type { answerQuestion } from "@lightcone/opponent";
+import type { answerQuestion } from "@lightcone/games";
 import { type Meter, Mistake, Run } from "@lightcone/simulation";
 import { getComparedRuns } from "./find-run.ts";
 

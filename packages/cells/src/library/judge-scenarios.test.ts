@@ -5,7 +5,9 @@ import { library } from "./library.ts";
 
 const opponentModule = "lightcone/diagrams/opponent";
 
-beforeAll(() => library.load(["lightcone/simulation", "lightcone/services", opponentModule]));
+beforeAll(() =>
+  library.load(["lightcone/simulation", "lightcone/services", "lightcone/checkers/judge", opponentModule]),
+);
 
 const paidOnce = `{
   "nobody pays twice": { each: ({ client, facts }, { bank }) => !(bank.charges[facts.order] > 1) || client + " pays twice." },
@@ -120,12 +122,100 @@ describe("a failure is a short story", () => {
     );
   });
 
-  test("that names the facts and the states which the opponent has chosen", () => {
+  describe("about the facts and the states that the opponent has chosen", () => {
     const checks =
       '{ "it is cheap": { each: ({ facts, result }) => facts.dollars + result < 104 || "Too dear." } }';
-    const more = "state: ({ any }) => ({ bank: { fee: any.of(0, 5) } })";
-    expect(tellFailure(judge(paying(), shop({ checks, more })))).toMatch(
-      /begins with fee.* 5.*chosen dollars.* 99/,
+    const state = "state: ({ any }) => ({ bank: { fee: any.of(0, 5), _isNew: any.of(false, true) } })";
+
+    test("which names only those that the failure needs", () =>
+      expect(judge(paying(), shop({ checks, more: state })).findings[0].account.clues).toMatch(
+        /^At the start, “fee” is 5 on the node bank\. At 0 ms, .* For Ann, “dollars” is 99\.$/,
+      ));
+
+    test("in the author's words", () => {
+      const words = 'words: { fee() {}, dollars: (dollars, client) => client + " owes $" + dollars }';
+      expect(judge(paying(), shop({ checks, more: `${state}, ${words}` })).findings[0].account.clues).toBe(
+        "At 0 ms, Ann sends “POST /orders order-1” to the shop. Ann owes $99.",
+      );
+    });
+  });
+
+  test("with the key that differs between two attempts", () => {
+    const answer = paying().replace('"http://bank/charges?key=" + key', "$& + attempt");
+    expect(tellFailure(judge(answer))).toMatch(
+      /differ in key, which is first “order-10” and then “order-11”/,
+    );
+  });
+
+  test("that begins with a refused call only if no route fits it", () => {
+    expect(judge(paying().replace("/charges", "/charge")).findings[1].says).toMatch(/^The call .* 404/);
+    const scene = shop().replace(
+      "    if (!state._keys",
+      'return Response.json("no card", { status: 404 }); $&',
+    );
+    const { says, account } = judge(paying(), scene).findings[1];
+    expect(says).toBe("Ann pays nothing.");
+    expect(account.clues).toContain("gets the status 404");
+  });
+
+  test("that ends before the timer of an answered call", () => {
+    const checks = '{ "few come": (_, answers) => answers.length < 6 || "Too many." }';
+    const [{ shows, account }] = judge(paying(), shop({ checks })).findings;
+    expect(shows.data.events.at(-1).kind).toBe("timer");
+    expect(shows.data.events[account.event].kind).toBe("message");
+  });
+});
+
+describe("a failure names", () => {
+  const never = '{ "it fails": () => "No." }';
+  const helpers = `
+async function ask(path) {
+  await new Promise((wake) => setTimeout(wake, 5));
+  return fetch("http://bank/charges?key=" + path, { method: "POST" });
+}
+const tell = (path) => void ask(path);`;
+
+  function judgeWithHelpers(answer, scene = shop({ checks: never })) {
+    const chain = [
+      { id: "helpers", source: helpers },
+      { id: "answer", source: answer, isNodeMemory: true },
+      { id: "answer/test", source: scene },
+    ];
+    const request = { chain, seed: 1, budget: 60_000, opponent: { effort: 0.1 } };
+    return executeChain(request, { library, realm: globalThis }).outputs.at(-1).shown.data.findings[0];
+  }
+
+  test("the lines of the answer that made its calls, even through the lesson's functions, and their node", () => {
+    const { lines, account } = judgeWithHelpers(`async function pay(order) {
+      tell("a");
+      await Promise.all(["b", "c"].map((key) => ask(key)));
+      await fetch("http://bank/charges?key=d", {
+        method: "POST",
+        signal: AbortSignal.timeout(500),
+      });
+    }`);
+    expect(lines.map(({ line, count, others }) => [line, count + others])).toEqual([
+      [2, 1],
+      [3, 2],
+      [4, 1],
+    ]);
+    expect(account.node).toBe("shop");
+  });
+
+  test.each(["", "async "])(
+    "no line for a call that the scene makes after the %sfunction of the answer",
+    (kind) => {
+      const scene = shop({ checks: never }).replace("=> pay(body)", "=> (pay(body), ask(body))");
+      expect(judgeWithHelpers(`const pay = ${kind}(order) => String(order);`, scene).lines).toBeUndefined();
+    },
+  );
+
+  test("the node that its check blames", () => {
+    const scene = shop({ checks: '{ "it fails": () => fails("No.", { node: "bank" }) }' });
+    const withImport = `import { fails } from "lightcone/checkers/judge";${scene}`;
+    expect(judge(paying(), withImport).findings[0].account.node).toBe("bank");
+    expect(evaluate(paying(), withImport.replace('node: "bank"', 'node: "bnak"')).error.message).toMatch(
+      /fails\(\{ node \}\) is "bnak", but the run has only shop, bank/,
     );
   });
 });
@@ -185,6 +275,9 @@ describe("the limits", () => {
   test.each([
     ["{ customers: 0 }", /customers.*from 1 to 500/],
     ["{ customers: 501 }", /customers.*from 1 to 500/],
+    ["{}", /has a request, but .*customers is missing/],
+    ["{ customers: 2, clocks: { offByMs: -5 } }", /offByMs.*from 1 to/],
+    ['{ customers: 2, pause: { nodes: ["bank"] } }', /upToMs/],
     ["{ customers: 2, loss: {} }", /loss/],
     ["{ customers: 2, delay: {} }", /upToMs/],
     ["{ customers: 2, latencyMs: [9, 1] }", /the least and the most/],
@@ -192,6 +285,32 @@ describe("the limits", () => {
   ])("%s is refused", (wrong, message) =>
     expect(evaluate(paying(), shop({ limits: wrong })).error.message).toMatch(message),
   );
+});
+
+test("customers without a request are refused", () =>
+  expect(evaluate(paying(), shop({ more: "request: undefined" })).error.message).toMatch(
+    /no customer can come without scenarios.request/,
+  ));
+
+describe("an earlier trouble goes on", () => {
+  const isReached = (limits, condition) => {
+    const checks = `{ "it never happens": (_, answers, { faults }) =>
+      !answers.some((answer) => faults.some((fault) => ${condition})) || "It happens." }`;
+    return !judge(paying(), shop({ limits, checks }), { effort: 0.4 }).passes;
+  };
+
+  test("with a customer whose request arrives just before a timeout", () => {
+    const condition = 'fault.nodes[0] === "shop" && answer.atMs + 20 === fault.timeMs + 499';
+    expect(isReached("{ customers: 9, lose: { perCall: 1 } }", condition)).toBe(true);
+  });
+
+  test("with a customer who comes right after a restart, and loses her call", () => {
+    const limits =
+      '{ customers: 9, lose: { perCall: 1 }, crash: { nodes: ["shop"], upToMs: 777, times: 1 } }';
+    const condition = `fault.kind === "restart" && fault.timeMs > 777 && Math.abs(answer.atMs - fault.timeMs) < 3
+      && answer.faults.some(({ kind }) => kind === "lose")`;
+    expect(isReached(limits, condition)).toBe(true);
+  });
 });
 
 test("a customer can repeat an earlier request", () => {

@@ -22,7 +22,7 @@ type Written = {
 export function compileCell(cell: Transpiled, chain: readonly CellSource[], isAsync: boolean): Transpiled {
   const isAnswer = cell.id === parseTestId(chain.at(-1)?.id ?? "");
   const guarded = isAnswer ? guardSharedVariables(cell) : cell;
-  return instrumentLoops(isAsync ? compileForServices(guarded) : guarded);
+  return instrumentLoops(isAsync ? compileForServices(guarded, isAnswer) : guarded);
 }
 
 /** The field `compiled` for a request with this chain. It runs nothing. Undefined after an error, which the run reports. */

@@ -47,18 +47,20 @@ export type ServicesHelper = {
 export const getServicesHelper = (bindings: Bindings | null) =>
   bindings?.get(helperName) as ServicesHelper | undefined;
 
-const remembered = new WeakMap<Transpiled, Transpiled>();
+const rememberedCells = new WeakMap<Transpiled, Transpiled>();
+const rememberedAnswers = new WeakMap<Transpiled, Transpiled>();
 
 /** The same cell, with code that needs the bindings. */
-export function compileForServices(transpiled: Transpiled): Transpiled {
-  const known = remembered.get(transpiled) ?? compileUncached(transpiled);
+export function compileForServices(transpiled: Transpiled, isAnswer: boolean): Transpiled {
+  const remembered = isAnswer ? rememberedAnswers : rememberedCells;
+  const known = remembered.get(transpiled) ?? compileUncached(transpiled, isAnswer);
   remembered.set(transpiled, known);
   return known;
 }
 
-function compileUncached(transpiled: Transpiled): Transpiled {
+function compileUncached(transpiled: Transpiled, isAnswer: boolean): Transpiled {
   const siteOf = (line: number) => nameSite(transpiled.id, line);
-  const { code, changes } = compile(transpiled.code, { siteOf, isShared: true });
+  const { code, changes } = compile(transpiled.code, { siteOf, isShared: true, isAnswer });
   return replaceCode(transpiled, code, changes);
 }
 

@@ -1,3 +1,4 @@
+import { pauseMsIn } from "@lightcone/base";
 import type { Execution, ExecutionEnvelope, Value } from "@lightcone/simulation";
 import { resumedAtIn } from "@lightcone/simulation/parts";
 import { firingWords, messageWords, ms, proxyWords, sideWords } from "../shrink/story/words.ts";
@@ -58,8 +59,10 @@ function crashTime({ events }: Execution, event: number): string {
 function pauseLength({ events, states, faults }: Execution, event: number): string {
   const { kind, after } = events[event]!;
   if (kind !== "pause" || resumedAtIn(states[after]) === undefined) return "";
-  const pause = faults?.find((fault) => fault.event === event && fault.words.includes(" pauses for "));
-  return pause?.words.slice(pause.words.lastIndexOf(" for ")) ?? "";
+  const [pauseMs] = (faults ?? []).flatMap((fault) =>
+    fault.event === event ? (pauseMsIn(fault.words) ?? []) : [],
+  );
+  return pauseMs === undefined ? "" : ` for ${pauseMs} ms`;
 }
 
 /** A service may have several time limits. Its clock may drift, so the length is rounded. */

@@ -25,6 +25,8 @@ export type Stuck = {
   readonly at: number;
   /** The first operation of a client that has had no success since. Missing if a property has missed its deadline. */
   readonly first?: HistoryEvent;
+  /** Whether the client waits for that very operation, while its others may succeed. */
+  readonly isRepeated?: boolean;
 };
 
 /** Fast polling makes runs of millions of events. A story reads this many before and after `since`. */
@@ -39,13 +41,15 @@ export function tellStuckStory(run: Run, stuck: Stuck): string[] | null {
   const execution = cutExcerpt(run, stuck);
   const last = execution.events.length - 1;
   const calls = withErrorResponses(execution, callsUntil(execution, last), run.trace.errorResponses);
-  const wait = stuck.first && findWait(execution, calls, stuck, stuck.first);
+  const wait =
+    stuck.first && (stuck.isRepeated ? findRepeats : findWait)(execution, calls, stuck, stuck.first);
   const struck = calls.filter((call) => isStruck(execution, call));
   const allFaults = inOrder([
     ...faultSteps(execution, last),
     ...struck.map((call) => callStep(execution, call, last)),
   ]);
-  const faults = selectFaults(allFaults, stuck);
+  const open = wait ? undefined : findOpenRequest(execution, calls, stuck, allFaults[0]?.at ?? 0);
+  const faults = selectFaults(allFaults, stuck.first?.at ?? open?.[0]!.envelope.sentAt ?? stuck.since);
   const troublesFrom = wait?.success?.call.envelope.sentAt ?? faults[0]?.at ?? 0;
   const later = calls.filter(({ envelope }) => envelope.sentAt >= troublesFrom);
   const inner = calls.filter(({ envelope }) => isBetweenServices(execution, envelope));
@@ -53,6 +57,7 @@ export function tellStuckStory(run: Run, stuck: Stuck): string[] | null {
   const report = wait ? -1 : findLastReport(execution);
   const chosen = new Set([
     ...(wait ? [wait.success?.call ?? [], wait.failures].flat() : []),
+    ...(open ? selectAttempts(execution, calls, open) : []),
     ...troubles,
     ...listSources(execution, inner, troubles),
     ...listCallsBeforeFaults(execution, inner, faults),
@@ -70,6 +75,7 @@ export function tellStuckStory(run: Run, stuck: Stuck): string[] | null {
     others.push(eventStep(execution, report));
   const omitted = allFaults.length - faults.length;
   return [
+    ...(open ? [describeOpenRequest(execution, open[0]!)] : []),
     ...(omitted > 0 ? [`(${faults.length} of ${allFaults.length} faults)`] : []),
     ...linesOf(inOrder([...steps, ...others])),
     wait?.ending ??
@@ -121,6 +127,61 @@ function findWait(execution: Execution, calls: readonly Call[], stuck: Stuck, fi
   };
 }
 
+/** The same for one operation that its client keeps repeating. */
+function findRepeats(execution: Execution, calls: readonly Call[], stuck: Stuck, first: HistoryEvent) {
+  const attempts = groupAttempts(execution, calls).get(first.id) ?? [];
+  const answered = attempts.findLast((call) => statusOf(execution, call) >= 400);
+  const response = answered ? `still gets ${responseWords(execution, answered)}` : "gets no response";
+  return {
+    success: undefined,
+    failures: selectAttempts(execution, calls, attempts),
+    ending: `${first.client} repeats request ${first.id} for ${seconds((stuck.at - stuck.since) / 1000)}, until the deadline, and ${response}.`,
+  };
+}
+
+/** The attempts that have arrived, by the id of their request. */
+const groupAttempts = (execution: Execution, calls: readonly Call[]) =>
+  Map.groupBy(
+    calls.filter(
+      ({ envelope, arrival }) => arrival !== null && fieldsOf(execution, envelope).type === "Request",
+    ),
+    ({ envelope }) => fieldsOf(execution, envelope).id,
+  );
+
+/** The first attempt at a request with its calls, and the first other one that has a response. */
+function selectAttempts(
+  execution: Execution,
+  calls: readonly Call[],
+  [first, ...later]: readonly Call[],
+): Call[] {
+  if (!first) return [];
+  const answered = later.find(({ answer, error }) => answer ?? error);
+  return [first, ...listInnerCalls(execution, calls, first), ...(answered ? [answered] : [])];
+}
+
+/**
+ * The attempts at the oldest request that got no response or a server's error, once the faults had begun. A request that has
+ * succeeded later counts only if there is no other.
+ */
+function findOpenRequest(execution: Execution, calls: readonly Call[], { since }: Stuck, faultAt: number) {
+  function isInterrupted(call: Call): boolean {
+    const { envelope, answer, error } = call;
+    const end = answer?.sentBy ?? error?.event;
+    if (envelope.sentAt >= since) return false;
+    return end === undefined || (statusOf(execution, call) >= 500 && execution.events[end]!.at >= faultAt);
+  }
+  const isSuccess = ({ answer }: Call) => answer !== null && fieldsOf(execution, answer).outcome === "ok";
+  const interrupted = [...groupAttempts(execution, calls).values()].filter((each) =>
+    each.some(isInterrupted),
+  );
+  return interrupted.find((attempts) => !attempts.some(isSuccess)) ?? interrupted[0];
+}
+
+function describeOpenRequest(execution: Execution, { envelope }: Call): string {
+  const { id, operation } = fieldsOf(execution, envelope);
+  return `The oldest request that a fault left open is ${id}, ${kindOfOperation(operation!)}, sent at ${ms(envelope.sentAt)}.`;
+}
+
 /** The first calls that a service makes while it handles a request. Some may belong to other requests. */
 function listInnerCalls(execution: Execution, calls: readonly Call[], request: Call): Call[] {
   const end = request.answer?.sentBy ?? request.error?.event ?? request.arrival!;
@@ -131,8 +192,8 @@ function listInnerCalls(execution: Execution, calls: readonly Call[], request: C
 }
 
 /** The last faults before the wait may have caused it, and the very last ones may have spoiled the recovery. */
-function selectFaults(faults: readonly Step[], { first, since }: Stuck): Step[] {
-  const earlier = faults.filter(({ at }) => at <= (first?.at ?? since));
+function selectFaults(faults: readonly Step[], waitAt: number): Step[] {
+  const earlier = faults.filter(({ at }) => at <= waitAt);
   const ranked = new Set([...earlier.slice(-mostFaults / 2), ...faults.toReversed()]);
   return inOrder([...ranked].slice(0, mostFaults));
 }

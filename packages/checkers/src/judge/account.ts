@@ -15,7 +15,13 @@ import { leadingName } from "../causes/participant-name.ts";
 import { repeatAdvice } from "../causes/repeat-advice.ts";
 import type { Counterexample } from "@lightcone/explorer";
 import { deadlineOf } from "../shrink/absence.ts";
-import { type Explaining, explanationOfCounterexample, explanationOfRun } from "./explanation.ts";
+import { findCallingNode } from "./answer-calls.ts";
+import {
+  type Explaining,
+  type Explanation,
+  explanationOfCounterexample,
+  explanationOfRun,
+} from "./explanation.ts";
 import type { Account } from "./judgment.ts";
 
 /** What a check knows about its failing run. Without a headline or a history, the first violation is the failure. */
@@ -25,6 +31,9 @@ export type Told = {
   readonly property?: string;
   readonly advice?: string | undefined;
   readonly clues?: string | undefined;
+  /** Whether the clues are the story of the run, which never replaces the advice. @internal */
+  readonly isStory?: boolean;
+  readonly node?: string | undefined;
   /** @internal */
   readonly phrased?: Account["phrased"];
   /** @internal */
@@ -69,9 +78,10 @@ export function accountOfRun(run: Run, told: Told, shown: Execution | readonly H
       : asSentence(told.headline, run.names);
   const usual =
     told.advice ?? (violation ? null : repeatAdvice(execution, event - skipped, checked?.verdict));
-  const advice = usual ?? (clues && clues.length <= longestAdvice ? clues : null);
+  const advice = usual ?? (clues && !told.isStory && clues.length <= longestAdvice ? clues : null);
   const violated = !evidence && run.exception?.event !== event ? accountOfViolation(run, told) : {};
   const isStall = told.isStall === true || violated.violation?.deadlineMs !== undefined;
+  const node = told.node ?? violated.node ?? findCallingNode(run, event);
   return {
     headline,
     ...violated,
@@ -80,6 +90,7 @@ export function accountOfRun(run: Run, told: Told, shown: Execution | readonly H
     ...(told.phrased && { phrased: told.phrased }),
     ...(told.story && { story: told.story }),
     event,
+    ...(node !== undefined && { node }),
     ...(isStall && { isStall }),
     ...(!isShown && { execution }),
     ...(evidence &&
@@ -89,7 +100,7 @@ export function accountOfRun(run: Run, told: Told, shown: Execution | readonly H
 }
 
 /** Empty if the check has a sentence of its own. */
-function accountOfViolation(run: Run, told: Told): Pick<Account, "violation" | "explanation"> {
+function accountOfViolation(run: Run, told: Told): Pick<Account, "violation" | "explanation" | "node"> {
   const { headline, property: named = headline } = told;
   const violation = run.violations.find(
     ({ property }) => named === undefined || named === property || isBareViolation(named, property),
@@ -99,9 +110,18 @@ function accountOfViolation(run: Run, told: Told): Pick<Account, "violation" | "
   const deadlineMs = deadlineOf(run, property);
   const explanation = explanationOfRun(run, violation);
   return {
-    ...(explanation && { explanation: asSentence(explanation, run.names) }),
+    ...accountOfExplanation(explanation, run.names),
     violation: { property, ...(deadlineMs !== null && { deadlineMs }) },
   };
+}
+
+function accountOfExplanation(
+  explanation: Explanation | undefined,
+  names: readonly string[],
+): Pick<Account, "explanation" | "node"> {
+  if (explanation === undefined) return {};
+  const { says, node } = explanation;
+  return { explanation: asSentence(says, names), ...(typeof node === "string" && { node }) };
 }
 
 /** A write that is refused after its effect was seen. Until then, no client has been told anything wrong. */
@@ -114,19 +134,18 @@ function lateRefusalIn({ blocking, conflict }: Evidence): Operation | null {
 export function accountOfCounterexample(
   protocol: Explaining,
   counterexample: Counterexample<unknown>,
-  execution: Execution,
 ): Account {
-  const { property, loopsTo } = counterexample;
+  const { property, loopsTo, execution } = counterexample;
+  const violation = { property, ...(loopsTo !== null && { deadlineMs: null }) };
+  const general = `This order of events violates “${property}”.`;
+  if (execution === null) return { headline: general, violation };
   const index = execution.violations[0]?.event ?? execution.events.length - 1;
-  const headline =
-    execution.violations.length > 0
-      ? noLongerHolds(property, execution, index)
-      : `This order of events violates “${property}”.`;
+  const headline = execution.violations.length > 0 ? noLongerHolds(property, execution, index) : general;
   const explanation = explanationOfCounterexample(protocol, counterexample, index);
   return {
     headline,
-    ...(explanation && { explanation: asSentence(explanation, execution.nodes) }),
-    violation: { property, ...(loopsTo !== null && { deadlineMs: null }) },
+    ...accountOfExplanation(explanation, execution.nodes),
+    violation,
     event: index + (execution.skipped ?? 0),
   };
 }

@@ -63,6 +63,11 @@ describe.each(
     });
   });
 
+  it("can name the node that did wrong", () => {
+    const blaming = { ...alarm, explain: { [quiet]: () => ({ says: "It rings.", node: "A" }) } };
+    expect(accountOf(() => check(blaming))).toMatchObject({ explanation: "It rings.", node: "A" });
+  });
+
   it("keeps the default if the function throws", () => {
     const broken = { ...alarm, explain: { [quiet]: (nodes) => nodes[7].id } };
     expect(judged(() => check(broken))).toEqual(judged(() => check(alarm)));

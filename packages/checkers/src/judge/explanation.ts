@@ -6,7 +6,10 @@ import { deadlineOf } from "../shrink/absence.ts";
 
 export type Explaining = Pick<AnyProtocol, "explain">;
 
-export function explanationOfRun(run: Run, violation: Violation): string | undefined {
+/** `node` is the one that did wrong. */
+export type Explanation = { readonly says: string; readonly node?: string | undefined };
+
+export function explanationOfRun(run: Run, violation: Violation): Explanation | undefined {
   return explained(run.protocol, violation.property, () => {
     const event = judgedEvent(run, violation);
     const events = new Map(sceneEvents(executionOf(run, { limit: event + 1 }), run.history, undefined));
@@ -19,7 +22,7 @@ export function explanationOfCounterexample(
   protocol: Explaining,
   { property, steps, execution }: Counterexample<unknown>,
   event: number,
-): string | undefined {
+): Explanation | undefined {
   return explained(protocol, property, () => ({
     nodes: steps.at(-1)!.state as readonly NodeView<unknown>[],
     event: new Map(sceneEvents(execution!, [], undefined)).get(event),
@@ -40,8 +43,9 @@ function explained({ explain = {} }: Explaining, property: string, momentOf: () 
   if (!Object.hasOwn(explain, property)) return undefined;
   try {
     const { nodes, event } = momentOf();
-    const sentence = withoutPrints(() => explain[property]!(nodes as never, event as never));
-    return typeof sentence === "string" && sentence !== "" ? sentence : undefined;
+    const given = withoutPrints(() => explain[property]!(nodes as never, event as never));
+    const explanation = typeof given === "string" ? { says: given } : given;
+    return typeof explanation?.says === "string" && explanation.says !== "" ? explanation : undefined;
   } catch {
     return undefined; // a wrong answer may leave states that the author has not foreseen
   }

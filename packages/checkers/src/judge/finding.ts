@@ -14,6 +14,7 @@ import { exploredIn } from "@lightcone/explorer/parts";
 import { shrinkForAnswer } from "../shrink/for-answer.ts";
 import type { shrink as shrinkRun } from "../shrink/shrink.ts";
 import { accountOfCounterexample, accountOfRun, type Checked, type Told } from "./account.ts";
+import { findCallingLines } from "./answer-calls.ts";
 import type { Finding, Judgment, Shown, Tested } from "./judgment.ts";
 import { isObservation, withoutObservations } from "./observations.ts";
 import { propertyCode } from "./property-code.ts";
@@ -33,12 +34,12 @@ export class Failure {
 
   constructor(
     says: string,
-    { reason = null, shows = null, isSame = null, event, checked }: FailureDetails = {},
+    { reason = null, shows = null, isSame = null, event, checked, node }: FailureDetails = {},
     code: string | null = reason,
     source: Source = {},
   ) {
     this.source = { event, ...source };
-    this.told = { headline: says, event, checked, ...source.told };
+    this.told = { headline: says, event, checked, node, ...source.told };
     this.says = says;
     this.reason = reason;
     this.code = code;
@@ -79,6 +80,8 @@ export type FailureDetails = {
   readonly advice?: string | undefined;
   /** A run or history that shows the failure. */
   readonly shows?: Run | readonly HistoryEvent[] | null;
+  /** The name of the node that did wrong, which the picture of the run marks. */
+  readonly node?: string | undefined;
   /** Whether a smaller run fails in the same way. Without it, shrinking keeps the violated property. */
   readonly isSame?: ((run: Run) => boolean) | null;
   /** For a scenario's `wrong`: the number of the event that shows the failure best. Its causes are listed. */
@@ -194,11 +197,13 @@ function wordsOfFailure(
   const known =
     source.retell?.(run) ??
     (run === shows ? told : { headline: told.headline, advice: told.advice, isStall: told.isStall });
+  const account = accountOfRun(run, known, shown.data as Execution);
   return {
     ...(reason !== null || violated === undefined
       ? failed(says, reason, shown, code)
       : failed(says, violated, shown, propertyCode(run.protocol, violated))),
-    account: accountOfRun(run, known, shown.data as Execution),
+    account,
+    ...findCallingLines(run, account.event!),
     ...(seed !== undefined && { seed }),
     origin: { original: shows, ...(isSame && { isSame }), ...origin, run },
   };
@@ -238,18 +243,19 @@ function wordsOfExploration(exploration: Exploration<unknown>): Words {
     return withoutEnd(`The exploration did not finish: ${verdict.limit}.`);
   if (verdict.kind === "illegal") {
     const { property, execution, story, steps } = verdict.counterexample;
-    // A transition system has no picture, so the sentence has to tell its steps.
+    // Commands print only the sentence, and a transition system has no story.
     const told = execution || steps.length === 1 ? "" : ` They are: ${lastLabels(steps)}.`;
     const path = steps.length === 2 ? "1 step leads" : `${steps.length - 1} steps lead`;
     const says =
       steps.length === 1
         ? `“${property}” is violated from the start.`
         : `An order of events violates “${property}”: ${path} there.${told}`;
-    const shown = execution && ({ type: "execution", data: execution, story } as const);
-    const account = execution && {
-      account: accountOfCounterexample(subject ?? {}, verdict.counterexample, execution),
-    };
-    return { ...failed(says, property, shown, codeOf(property)), ...account };
+    // The memory and the effort of a search depend on the computer, and a fingerprint must not.
+    const shown: Shown = execution
+      ? { type: "execution", data: execution, story }
+      : { type: "exploration", data: { ...exploration, bytes: 0, effort: null }, story: null };
+    const account = accountOfCounterexample(subject ?? {}, verdict.counterexample);
+    return { ...failed(says, property, shown, codeOf(property)), account };
   }
   const [never] = unreached;
   if (never !== undefined)

@@ -7,7 +7,7 @@ import { runCheck } from "./run-check.ts";
 export { capitalize } from "./account.ts";
 export { Failure, type Outcome, Passed, untested } from "./finding.ts";
 export { minimize } from "../shrink/minimize.ts";
-export { judgmentOf } from "./judgment-of.ts";
+export { judgmentOf, judgmentOfProbes } from "./judgment-of.ts";
 export type { Judgment } from "./judgment.ts";
 
 export const findingOf = (id: string, sentence: string, outcome: Outcome): Finding =>

@@ -136,6 +136,7 @@ describe("a check", () => {
     expect(upTo(2).says).toBe(
       "An order of events violates “small”: 2 steps lead there. They are: to 1; to 2.",
     );
+    expect(upTo(2).shows).toMatchObject({ type: "exploration", data: { bytes: 0, effort: null } });
     expect(upTo(30).says).toMatch(/They are: …; to 11; .*; to 30\.$/);
   });
 

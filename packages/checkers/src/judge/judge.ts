@@ -3,6 +3,7 @@ import {
   type Meter,
   Mistake,
   type Protocol,
+  Run,
   simulate,
   summaryFromJson,
   summaryToJson,
@@ -21,6 +22,7 @@ import { shrink } from "../shrink/shrink.ts";
 import { Failure, type FailureDetails, type Outcome, untested } from "./finding.ts";
 import { overFaultsWith } from "./generated/over-faults.ts";
 import { overInputsWith } from "./generated/over-inputs.ts";
+import { Probes } from "./generated/probes.ts";
 import type { Finding, Judgment } from "./judgment.ts";
 import { judgmentOf } from "./judgment-of.ts";
 import { overSeedsWith } from "./over-seeds.ts";
@@ -66,9 +68,10 @@ export type Verbs = {
 };
 
 /** Creates the functions for writing tests from the library functions of a host. */
-export const judging = (verbs: Verbs) => functionsFor({ ...verbs, score: new Score(verbs.meter) });
+export const judging = (verbs: Verbs) =>
+  functionsFor({ ...verbs, score: new Score(verbs.meter), probes: new Probes(verbs.meter) });
 
-type Host = Verbs & { readonly score: Score };
+type Host = Verbs & { readonly score: Score; readonly probes: Probes };
 
 const functionsFor = (verbs: Host) => ({
   /**
@@ -82,7 +85,11 @@ const functionsFor = (verbs: Host) => ({
    *   "4 nodes need 3": () => majorityOf(4) === 3 || "Two halves do not overlap.",
    * });
    */
-  judge: (checks: Checks, options: JudgeOptions = {}): Judgment => runTest(checks, options, verbs),
+  judge: (checks: Checks, options: JudgeOptions = {}): Judgment =>
+    verbs.probes.judge(
+      () => identifyChecks(checks),
+      () => runTest(checks, options, verbs),
+    ),
 
   /**
    * Runs a range of seeds. It fails with the first seed whose run is wrong, or if a `sometimes` was never reached.
@@ -203,11 +210,14 @@ export const fails = (says: string, details: FailureDetails = {}): Failure => {
     reason: "text",
     advice: "text",
     shows: "any",
+    node: "text",
     isSame: "function",
     event: "number",
     checked: "object",
   });
-  const { advice, reason } = details;
+  const { advice, reason, shows, node } = details;
+  if (node !== undefined && shows instanceof Run && !shows.names.includes(node))
+    throw new Mistake(`fails({ node }) is "${node}", but the run has only ${shows.names.join(", ")}.`);
   if (!advice) return new Failure(says, details);
   return new Failure(`${says} ${advice}`, details, reason, { told: { headline: says, advice } });
 };
@@ -264,35 +274,41 @@ function checksOfService(
   return Object.fromEntries(checks);
 }
 
+function identifyChecks(checks: Checks): (Check & { readonly id: string })[] {
+  checkedOptions("judge", { checks }, { checks: "object" }, ["checks"]);
+  let unnamed = 0;
+  return Object.entries(checks).map(([name, given]) =>
+    typeof given === "function"
+      ? { id: `check ${(unnamed += 1)}`, sentence: name, check: given }
+      : { ...given, id: name },
+  );
+}
+
 const notRun = { passes: false, says: null, reason: null, code: null, shows: null, skipped: true } as const;
 
 function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment {
   checkedOptions("judge", options, { stopAtFailure: "flag", ...seedChoiceRules });
   checkSeedChoice(options, "judge");
-  checkedOptions("judge", { checks }, { checks: "object" }, ["checks"]);
-  let unnamed = 0;
   const failing: Finding[] = [];
   const { score } = host;
   const report = () => score.meter?.spend(0, "Reading the run");
-  const findings = Object.entries(checks).map(([name, given], place, { length }): Finding => {
-    const [id, { sentence, check, withSeeds }]: [string, Check] =
-      typeof given === "function"
-        ? [`check ${(unnamed += 1)}`, { sentence: name, check: given }]
-        : [name, given];
-    // An untested check has found nothing, so the others still run.
-    if (options.stopAtFailure && failing.some((each) => !each.untested))
-      return { id, check: sentence, ...notRun };
-    score.set(place - failing.length, length);
-    score.meter?.spend(0, sentence);
-    // The hundreds of runs of a service would flood a terminal.
-    const finding = withSeeds
-      ? withHeartbeat(report, () =>
-          runCheck(id, sentence, () => withSeeds(options, id), host.shrink, "outside runs"),
-        )
-      : runCheck(id, sentence, check, host.shrink, "all");
-    if (!finding.passes) failing.push(finding);
-    return finding;
-  });
+  const findings = identifyChecks(checks).map(
+    ({ id, sentence, check, withSeeds }, place, { length }): Finding => {
+      // An untested check has found nothing, so the others still run.
+      if (options.stopAtFailure && failing.some((each) => !each.untested))
+        return { id, check: sentence, ...notRun };
+      score.set(place - failing.length, length);
+      score.meter?.spend(0, sentence);
+      // The hundreds of runs of a service would flood a terminal.
+      const finding = withSeeds
+        ? withHeartbeat(report, () =>
+            runCheck(id, sentence, () => withSeeds(options, id), host.shrink, "outside runs"),
+          )
+        : runCheck(id, sentence, () => host.probes.runCheck(id, check), host.shrink, "all");
+      if (!finding.passes) failing.push(finding);
+      return finding;
+    },
+  );
   score.set(0, 0);
   if (findings.length === 0)
     throw new Mistake('judge was given no checks: give { "a sentence that should be true": () => ... }.');

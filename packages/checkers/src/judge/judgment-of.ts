@@ -15,6 +15,15 @@ export function judgmentOf(findings: readonly Finding[]): Judgment {
   };
 }
 
+/** The result of replaying probes. For each one, it gets the reason of the failure, or null. */
+export const judgmentOfProbes = (reasons: readonly (string | null)[]): Judgment =>
+  judgmentOf(
+    reasons.map((reason, place) => {
+      const id = `probe ${place + 1}`;
+      return { id, check: id, passes: reason === null, says: null, reason, code: reason, shows: null };
+    }),
+  );
+
 /** The failing checks with their reasons, as one string. */
 const signatureOf = (failing: readonly Finding[]): string =>
   JSON.stringify(failing.map(({ id, code }) => (code === null ? [id] : [id, code])));

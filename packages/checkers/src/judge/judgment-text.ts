@@ -28,6 +28,7 @@ function linesOf(finding: Finding): string[] {
     ...(account?.checked ? [account.headline] : []),
     ...(says?.split("\n") ?? []),
     ...(account?.advice && !says?.replaceAll("\n", " ").includes(account.advice) ? [account.advice] : []),
+    ...(account?.isRule && account.clues ? [account.clues] : []),
     ...section("Events that led to it:", story),
     ...section("Prints:", prints ? describePrints(prints).split("\n") : []),
   ];

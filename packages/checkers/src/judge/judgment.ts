@@ -1,5 +1,5 @@
 /** The result of an exercise's test as plain data. */
-import type { Phrased, Baseline, TaskRules } from "@lightcone/base";
+import type { Phrased, Baseline, Probe, TaskRules } from "@lightcone/base";
 import type { HandlerError } from "@lightcone/simulation/parts";
 import type { Verdict } from "@lightcone/histories";
 import type { Coverage, Execution, HistoryEvent } from "@lightcone/simulation";
@@ -42,6 +42,8 @@ export type Account = {
   readonly event?: number;
   /** Present if the task states this check as a rule. A page then quotes it, and shows the clues unfolded. @internal */
   readonly isRule?: true;
+  /** The node that did wrong, if the check names it, or if only one node has made calls with the answer's code. */
+  readonly node?: string;
   /** Present if something does not happen. The scene then ends at that event, but does not blame it. */
   readonly isStall?: true;
   /** The run around that event, unless `shows` has it. */
@@ -89,6 +91,13 @@ export type Finding = {
   readonly shows: Shown | null;
   /** Present if the check fails with a run, or with a history that has a wrong answer. */
   readonly account?: Account;
+  /** The lines of the answer that made calls in the failing run, each with its first request, how often it made that, and how many others. @internal */
+  readonly lines?: readonly {
+    readonly line: number;
+    readonly request: string;
+    readonly count: number;
+    readonly others: number;
+  }[];
   /** The seed that failed, before shrinking. */
   readonly seed?: number;
   /** The check did not run, because an earlier one failed. It does not count as passed. */
@@ -127,4 +136,8 @@ export type Judgment = {
   readonly rules?: TaskRules;
   /** The same: the routes that throw for every request, even before a fault. @internal */
   readonly failingRoutes?: readonly (HandlerError & { readonly route: string })[];
+  /** Only for an author's wrong answer: its counterexamples, in the order of the checks. @internal */
+  readonly probes?: readonly Probe[];
+  /** The same, if its scene is a run of services. Only that can have scenarios. @internal */
+  readonly isOfServices?: true;
 };

@@ -3,7 +3,13 @@ import type { EntryPoints } from "@lightcone/session/entry-points/entry-points";
 import type { CellSource } from "@lightcone/session/result";
 
 /** An error that a run found in a source. Line and column start at 1. */
-export type Mark = { readonly line: number; readonly column: number | null; readonly message: string };
+export type Mark = {
+  readonly line: number;
+  readonly column: number | null;
+  readonly message: string;
+  /** The line has only made a call in the run of a failed check, and may be right. It gets no band, so that steps still show. */
+  readonly isCall?: true;
+};
 
 /** The lines that the step of a scene has run, and the words that name its node. */
 export type StepMark = { readonly line: number; readonly lastLine: number; readonly label: string };

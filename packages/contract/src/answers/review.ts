@@ -30,7 +30,12 @@ const surveyed = z.object({
 export const review = z.object({
   /** Those of the cases and of all plays, each once. */
   warnings: list(
-    objectOf<RunWarning>({ message: z.string(), hint: z.string(), key: z.optional(z.string()) }),
+    objectOf<RunWarning>({
+      message: z.string(),
+      hint: z.string(),
+      key: z.optional(z.string()),
+      operation: z.optional(z.string()),
+    }),
   ),
   requestsToCrashedNodes: list(requestToCrashedNode),
   /** The shortest winning play among those that were tried. */

@@ -8,6 +8,7 @@ import type * as written from "@lightcone/checkers/judge";
 import * as z from "zod/mini";
 import { baseline } from "../baseline.ts";
 import { prints } from "../prints.ts";
+import { probe } from "../probe.ts";
 import { asWritten, dispensable, flag, list, objectOf, tagged, texts } from "../schema.ts";
 import { caller, failedEvent, handlerError } from "../thrown.ts";
 import { execution } from "./execution.ts";
@@ -49,6 +50,7 @@ const account = z.object({
   story: dispensable(texts),
   phrased: dispensable(phrased),
   event: dispensable(z.int()),
+  node: dispensable(z.string()),
   isRule: dispensable(z.literal(true)),
   isStall: dispensable(z.literal(true)),
   execution: dispensable(execution),
@@ -78,6 +80,7 @@ export const finding = z.object({
   seed: dispensable(z.number()),
   shows: z.catch(z.nullable(evidence), null),
   account: dispensable(account),
+  lines: dispensable(list(z.object({ line: z.int(), request: z.string(), count: z.int(), others: z.int() }))),
   tested: dispensable(tested),
   prints: dispensable(prints),
   thrown: dispensable(thrown),
@@ -97,6 +100,8 @@ const claimed = z.object({
   baseline: z.optional(baseline),
   rules: z.optional(asWritten(rules)),
   failingRoutes: dispensable(list(z.extend(handlerError, { route: z.string() }))),
+  probes: dispensable(list(probe)),
+  isOfServices: flag,
 } satisfies FieldsOf<written.Judgment>);
 
 /** Whatever a judgment claims, it passes only if every finding does. */

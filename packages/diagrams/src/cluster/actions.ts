@@ -1,4 +1,5 @@
 import { crash, type Execution, heal, isolate, partition, restart, type Value } from "@lightcone/simulation";
+import { guest } from "@lightcone/simulation/parts";
 import { describeFault, type ForkEdit, onMessage } from "../fork/edits.ts";
 import type { Instant } from "./clock.ts";
 
@@ -9,9 +10,6 @@ export type Action =
   | { readonly kind: "heal all" }
   | { readonly kind: "drop"; readonly envelope: number }
   | { readonly kind: "request"; readonly node: number; readonly operation: Value };
-
-/** The client that sends the reader's requests. */
-export const guest = "Guest";
 
 /** The edit that carries out an action in the microsecond after an instant. */
 export function editFor(execution: Execution, now: Instant, action: Action): ForkEdit {
@@ -48,24 +46,3 @@ export const endingAt = (edits: readonly ForkEdit[], micros: number): ForkEdit[]
   told(0, { kind: "until", timeMs: Math.ceil(micros / 1_000) }),
   ...edits.filter(({ edit }) => edit.kind !== "until"),
 ];
-
-/**
- * Whether two runs have the same events up to an instant. A weaker model can break this, and so can the loss of a message
- * that held up others on a FIFO link.
- */
-export function keepsPast(before: Execution, after: Execution, now: Instant): boolean {
-  const shift = (before.skipped ?? 0) - (after.skipped ?? 0);
-  const first = Math.max(before.carried ?? 0, (after.carried ?? 0) - shift);
-  const isCutOff = (after.skipped ?? 0) + after.events.length < after.total;
-  const last = isCutOff ? Math.min(now.event, after.events.length - 1 - shift) : now.event;
-  for (let event = first; event <= last; event++)
-    if (identity(before, event) !== identity(after, event + shift)) return false;
-  return (after.events[now.event + shift + 1]?.at ?? Infinity) >= Math.floor(now.micros);
-}
-
-/** Handlers are pure, so equal causes in the same order give equal states. */
-function identity({ events, envelopes }: Execution, event: number): string {
-  const step = events[event];
-  const received = envelopes[step?.envelope ?? -1];
-  return [step?.kind, step?.at, step?.node, step?.timer, received?.from, received?.nth].join();
-}

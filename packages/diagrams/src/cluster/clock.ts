@@ -1,5 +1,5 @@
+import { endOf } from "@lightcone/simulation/parts";
 import type { Layout } from "../space-time/layout.ts";
-import { endOf } from "../space-time/end-of-run.ts";
 import { rankAt } from "../space-time/moment.ts";
 
 /** A time in microseconds, and the last event that has happened. Several events can have the same time. */

@@ -1,9 +1,9 @@
 import { deep } from "@lightcone/config/covered";
 import * as simulation from "@lightcone/simulation";
-import { packExecution } from "@lightcone/simulation/parts";
+import { keepsPast, packExecution } from "@lightcone/simulation/parts";
 import { expect, test } from "vitest";
 import { faultCode, type ForkEdit, layOut } from "../executions.ts";
-import { type Action, editFor, endingAt, keepsPast } from "./actions.ts";
+import { type Action, editFor, endingAt } from "./actions.ts";
 import { instantAt } from "./clock.ts";
 import { sceneAt } from "./scene.ts";
 

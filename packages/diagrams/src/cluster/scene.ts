@@ -1,6 +1,7 @@
 import { once } from "@lightcone/base";
 import type { Execution, ExecutionEnvelope } from "@lightcone/simulation";
-import { heldShare, heldUntil } from "../space-time/held.ts";
+import { heldUntil } from "@lightcone/simulation/parts";
+import { heldShare } from "../space-time/held.ts";
 import type { Layout } from "../space-time/layout.ts";
 import { latestBy } from "../space-time/moment.ts";
 import { type RoleLabel, roleLabelOf } from "../state/role-label.ts";

@@ -8,6 +8,7 @@ export function placeOfFailure(finding: Finding) {
   return {
     event: account?.event ?? shows?.event ?? failingEventIn(failingRunOf(finding)),
     isChosen: isEventChosen(finding),
+    culprit: account?.node,
     historyVerdict: historyOf(finding)?.verdict ?? undefined,
   };
 }

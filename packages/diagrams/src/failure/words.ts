@@ -1,4 +1,4 @@
-/** Chooses what the page, a screen reader and the feedback say about a failed check with a run: one headline, and one piece of advice. */
+/** Chooses what the page, a screen reader and the feedback say about a failed check: one headline, and one piece of advice. */
 import {
   isolated,
   languageMarkOf,
@@ -49,12 +49,17 @@ export function failureWords(
   };
   const name = { text: t("failingCheck", { check: isolated(check) }), mark: t.mark("failingCheck") };
   const isBare = writtenBy === "test" && text.length <= longestBareHeadline && !hasViolation(shows);
-  const named = { ...words, check: isBare || (account.isRule && thrown === undefined) ? name : null };
+  const isPlain = finding.account === undefined;
+  const named = {
+    ...words,
+    check: isBare || isPlain || (account.isRule && thrown === undefined) ? name : null,
+  };
   // The line that has thrown is the best advice.
   if (hasAdvice || thrown !== undefined) return named;
   if (account.advice !== undefined) return { ...named, advice: { text: account.advice, ...ownMark } };
   if (account.clues !== undefined) return { ...named, showsClues: true };
   // The name of the check would repeat that of the property.
+  if (account.violation !== undefined && shows?.type === "exploration") return words;
   if (account.violation !== undefined)
     return { ...words, advice: { text: t("stepBack"), mark: t.mark("stepBack") } };
   return { ...words, check: name };
@@ -67,6 +72,12 @@ const hasViolation = (shows: Finding["shows"]): boolean =>
 export function historyCaption({ check, shows, account }: Finding): string {
   const isTold = shows?.type === "history" && shows.data.verdict?.kind === "illegal";
   return (isTold ? undefined : account?.headline) ?? `The check “${check}” fails here:`;
+}
+
+/** The order of the list of all checks: failures, untested checks, and then the others as in the test. */
+export function failuresFirst<Each extends Finding>(findings: readonly Each[]): Each[] {
+  const rankOf = ({ passes, skipped, untested }: Finding) => (passes || skipped ? 2 : untested ? 1 : 0);
+  return findings.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** The sign before a check in the list of all checks. */

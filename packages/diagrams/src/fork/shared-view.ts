@@ -1,8 +1,8 @@
 /** The part of two executions that looks the same to one node. */
 import type { Execution } from "@lightcone/simulation";
+import { isCut } from "@lightcone/simulation/parts";
 import { comparison } from "../comparison.ts";
 import { grouped } from "../shown/numbers.ts";
-import { isCut } from "../space-time/end-of-run.ts";
 import { duration } from "../words/duration.ts";
 import { inspect } from "../words/inspect.ts";
 import { shownState } from "../words/shown-facts.ts";

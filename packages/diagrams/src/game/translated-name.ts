@@ -1,6 +1,6 @@
 /** Turns the notation of moves into the labels of a scene. It reads the name itself, because the run may no longer have its message. */
 import { decodedPaths, once } from "@lightcone/base";
-import { guest } from "../cluster/actions.ts";
+import { guest } from "@lightcone/simulation/parts";
 import { notation, type NotationKey } from "./notation.ts";
 import type { Staging } from "../scene/staging.ts";
 import type { Turn } from "../scene/story/change.ts";

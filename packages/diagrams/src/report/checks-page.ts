@@ -75,13 +75,14 @@ function partOf({ text, shows, failure }: Part, id: string, hasSteps: boolean): 
   const execution = run && executionIn(run);
   const failing = execution && indexIn(execution, event);
   if (execution === null || failing === null) return plain;
-  const { isChosen, historyVerdict } = placeOfFailure({ ...failure, shows });
+  const { isChosen, culprit, historyVerdict } = placeOfFailure({ ...failure, shows });
   const scene = failureView({
     headline: `✗ ${failureHeadline(failure.account, shows).text}`,
     advice: [...(advice === undefined ? [] : [advice]), `The failing check: “${failure.check}”`],
     execution,
     failing,
     isChosen,
+    culprit,
     historyVerdict,
     steps: hasSteps ? `${id}-step` : null,
   });

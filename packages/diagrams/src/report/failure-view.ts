@@ -21,7 +21,7 @@ export const failureStyleSheet = `${sceneStyleSheet}
 @media print { .lc-steps > .lc-sc-still { display: flex; } .lc-steps > :is(input, span) { display: none; } }
 `;
 
-export type FailureView = Pick<StillOptions, "isChosen" | "historyVerdict"> & {
+export type FailureView = Pick<StillOptions, "isChosen" | "culprit" | "historyVerdict"> & {
   readonly headline: string;
   readonly advice: readonly string[];
   readonly execution: Execution;

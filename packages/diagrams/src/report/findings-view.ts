@@ -6,9 +6,11 @@ import { indexIn } from "../debug/open.ts";
 import { argumentsOf } from "../failure/details.ts";
 import { failingRunOf, firstFailureOf, type TranslatedFinding } from "../failure/finding.ts";
 import { historyOf, placeOfFailure } from "../failure/place.ts";
+import { stepTable } from "../failure/step-table.ts";
 import { translatedFinding } from "../failure/translated.ts";
 import {
   detailsOf,
+  failuresFirst,
   failureWords,
   historyCaption,
   markOf,
@@ -52,12 +54,13 @@ export function findingsView(given: readonly Finding[], translation?: Translatio
   const first = firstFailureOf({ findings });
   const scene = first ? sceneOf(first, language) : null;
   const firstDrawn = findings.find(({ passes, shows }) => !passes && shows !== null);
-  const lines = findings.map((finding) => {
+  const lines = failuresFirst(findings).map((finding) => {
     const line = withoutRepeatedError(finding, findings);
     if (scene !== null && finding === first) return lineOf(line, [], language);
     const isOpen = scene === null && finding === firstDrawn;
     const ownScene = sceneOf(finding, language);
-    const picture = ownScene ?? historyView(finding, historyCaption(finding));
+    const picture =
+      ownScene ?? stepTable(finding, language.t) ?? historyView(finding, historyCaption(finding));
     const shown = isOpen || picture === null ? picture : foldedAs("showFailure", language.t, picture);
     const exception = ownScene === null ? exceptionOf(line) : [];
     return lineOf(line, [...exception, shown], language);

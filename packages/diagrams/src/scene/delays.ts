@@ -1,7 +1,7 @@
 /** Finds the messages that a fault has delayed or a cut has held back, whether that comes from a script, from the reader or from the opponent. */
 import { once } from "@lightcone/base";
 import type { Execution, ExecutionEnvelope } from "@lightcone/simulation";
-import { heldUntil } from "../space-time/held.ts";
+import { heldUntil } from "@lightcone/simulation/parts";
 import type { Staging } from "./staging.ts";
 
 export const isDelayed = (execution: Execution, envelope: number): boolean =>

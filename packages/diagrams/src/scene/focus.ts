@@ -2,10 +2,9 @@
 import { causesOf } from "@lightcone/checkers/causes";
 import type { Verdict } from "@lightcone/histories";
 import type { Execution } from "@lightcone/simulation";
-import { isIdleTimer, linksOf } from "@lightcone/simulation/parts";
+import { isIdleTimer, linksOf, throwingEvent } from "@lightcone/simulation/parts";
 import { nodesInConflict } from "./conflict.ts";
 import { type Focus, stagedFor, type Staging } from "./staging.ts";
-import { throwingEvent } from "./story/ending.ts";
 
 type Failure = {
   /** The index of the event at which a check fails. */
@@ -13,6 +12,8 @@ type Failure = {
   /** True if the check blames this event, and false if the run only stalls there. Otherwise the run's own records decide. */
   readonly isChosen?: boolean | undefined;
   readonly headline?: string;
+  /** The name of the node that did wrong. */
+  readonly culprit?: string | undefined;
   /** The verdict on the run's history, whose conflict is among the causes. */
   readonly historyVerdict?: Verdict | undefined;
 };
@@ -22,7 +23,8 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
   const { event, headline = "", historyVerdict } = failure;
   const { execution } = whole;
   const { events } = execution;
-  const named = namedNodes(execution, headline);
+  const culprit = execution.nodes.findIndex((name) => name === failure.culprit);
+  const named = [...new Set([...(culprit === -1 ? [] : [culprit]), ...namedNodes(execution, headline)])];
   const staging = withSeatsFor(named, stagedFor(headline, whole));
   const hasChecks = execution.appearance?.checks !== undefined;
   const causes = hasChecks
@@ -51,7 +53,15 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
   // A headline about the whole run may mean any client without naming it.
   const others = isAboutEvent ? [] : [...execution.nodes.keys()].filter(isOnStage);
   const nodes = [...new Set([...named, ...marked, ...involved, ...others])];
-  const focus: Focus = { event, headline, steps, nodes, marked, messages };
+  const focus: Focus = {
+    event,
+    headline,
+    steps,
+    nodes,
+    marked,
+    messages,
+    ...(culprit !== -1 && { culprit }),
+  };
   return { ...staging, focus };
 }
 

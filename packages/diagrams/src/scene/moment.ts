@@ -3,7 +3,7 @@ import { inOneLanguage, once } from "@lightcone/base";
 import type { Execution, StateView } from "@lightcone/simulation";
 import { type Instant, spanOf } from "../cluster/clock.ts";
 import { type Flight, type Link, type Member, sceneAt } from "../cluster/scene.ts";
-import type { Thing } from "../game/menus.ts";
+import type { Thing } from "../game/things.ts";
 import { latestBy } from "../space-time/moment.ts";
 import { isClock } from "../state/gauges.ts";
 import { roleLabelOf } from "../state/role-label.ts";
@@ -98,7 +98,10 @@ export function momentAt(
         view,
         before: compared == null ? view : viewAfter(compared, since!),
         acts,
-        fails: focus?.event === subject ? focus.marked.includes(node) : acts && failures.includes(subject),
+        fails:
+          focus?.event === subject
+            ? focus.marked.includes(node) || node === focus.culprit
+            : acts && failures.includes(subject),
         speech: speech ?? null,
         isToldWrong: speech != null && speech.mood !== "waits" && wrong.includes(speech.event),
       };

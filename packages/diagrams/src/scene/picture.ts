@@ -154,6 +154,8 @@ export type StillOptions = {
   readonly isChosen?: boolean | undefined;
   /** The sentence about the failure. The scene draws the fields that it names. */
   readonly headline?: string;
+  /** The name of the node that did wrong. */
+  readonly culprit?: string | undefined;
   /** The verdict on the run's history, whose conflict is among the causes. */
   readonly historyVerdict?: Verdict | undefined;
   readonly t?: Wording;

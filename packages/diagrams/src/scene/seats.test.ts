@@ -1,7 +1,6 @@
 import { crash, defineProtocol, effects, executionOf, partition, simulate } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
 import { model } from "../../test/scenes.ts";
-import { itemsOf } from "../game/menus.ts";
 import { floorOf, focusedOn, momentAt, restaged, sizeOf, stagingOf, storyOf } from "../scene.ts";
 import { textsIn } from "./floor/marks.ts";
 import { clusterOf, withSameCast } from "./staging.ts";
@@ -69,16 +68,6 @@ describe("an idle server with nothing to show", () => {
     const withFaults = (faults) => drawn(shopRun({ goal: { text: "Stop the order.", faults } }));
     expect(withFaults({ lose: true })).toEqual(["shop", "bank"]);
     expect(withFaults({ lose: true, crash: ["stock"] })).toEqual(servers);
-  });
-
-  test("is out of reach for a server that the reader isolates", () => {
-    const menuOfShop = (staging) => {
-      const moment = momentAt(staging, storyOf(staging).steps[0], { since: null, subject: null });
-      return itemsOf(staging, moment, { kind: "node", node: 0 });
-    };
-    const allDrawn = menuOfShop(shopRun({ view: (calls) => ({ calls }) }));
-    expect(allDrawn.map(({ name }) => name)).toContain("Cut shop off");
-    expect(menuOfShop(shopRun())).toEqual(allDrawn);
   });
 
   test("joins a changed run that calls it, and the servers of the original stay", () => {

@@ -33,6 +33,8 @@ export type Focus = {
   readonly nodes: readonly number[];
   /** The nodes that are red at the failing event. */
   readonly marked: readonly number[];
+  /** The node that did wrong, if that is known. The harm may show at another. */
+  readonly culprit?: number;
   /** The envelopes that are drawn, besides those that the current step sends. */
   readonly messages: ReadonlySet<number>;
 };

@@ -1,3 +1,4 @@
+import { stepTableRules } from "../failure/step-table-rules.ts";
 import { clientColorRule } from "./floor/colors.ts";
 import { NARROW } from "./floor/floors.ts";
 import { sizes } from "./floor/marks.ts";
@@ -108,4 +109,4 @@ ${clientColorRule}
 .lc-sc-lost > .lc-sc-tie { stroke: var(--lc-trouble); }
 .lc-sc-lost > rect { fill: var(--lc-paper); stroke: var(--lc-trouble); }
 .lc-floor .lc-sc-lost > text, .lc-floor text.lc-sc-bad { fill: var(--lc-trouble); font-weight: 600; }
-${partRules}${ringRules}${treeRules}${clockRules}${timelineRules}${sequenceRules}`;
+${partRules}${ringRules}${treeRules}${clockRules}${timelineRules}${sequenceRules}${stepTableRules}`;

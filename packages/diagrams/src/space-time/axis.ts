@@ -1,8 +1,8 @@
 import { plainCount } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
+import { isCut } from "@lightcone/simulation/parts";
 import { duration } from "../words/duration.ts";
 import type { Axis, Fold, Point, Stretch, Tick } from "./drawing.ts";
-import { isCut } from "./end-of-run.ts";
 import { type Frame, NOTE, place, tenth } from "./frame.ts";
 import { zigzag } from "./path.ts";
 import { type Piece, position } from "./scale.ts";

@@ -1,8 +1,8 @@
 import type { Execution } from "@lightcone/simulation";
+import { severs } from "@lightcone/simulation/parts";
 import { cutSentence } from "../words/cut.ts";
 import type { CutMark, Stretch } from "./drawing.ts";
 import { type Frame, place, tenth } from "./frame.ts";
-import { severs } from "./held.ts";
 import type { Layout } from "./layout.ts";
 import { messagePathsOf } from "./message-paths.ts";
 import { lines } from "./path.ts";

@@ -1,4 +1,5 @@
 import type { EventKind, Fate } from "@lightcone/simulation";
+import type { TimerOutcome } from "@lightcone/simulation/parts";
 import type { RoleLabel } from "../state/role-label.ts";
 
 /**
@@ -109,9 +110,6 @@ export type CutMark = {
   readonly openings: string;
   readonly title: string;
 };
-
-/** What happened to a timer. `canceled`: the execution does not say when. */
-export type TimerOutcome = "fired" | "replaced" | "cleared" | "pending" | "canceled";
 
 export type TimerMark = {
   readonly timer: number;

@@ -9,8 +9,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { endOf } from "./end-of-run.ts";
-import { timerEnds } from "./timer-ends.ts";
+import { endOf, timerEnds } from "@lightcone/simulation/parts";
 
 const { setTimer, cancelTimer } = effects<never, "done" | "deadline">();
 

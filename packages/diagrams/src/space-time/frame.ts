@@ -1,8 +1,7 @@
 import type { Execution } from "@lightcone/simulation";
-import { linksOf } from "@lightcone/simulation/parts";
+import { endOf, isCut, linksOf } from "@lightcone/simulation/parts";
 import { nodeName } from "../words/message.ts";
 import type { Orientation, Point } from "./drawing.ts";
-import { endOf, isCut } from "./end-of-run.ts";
 import { laneOrder } from "./lane-order.ts";
 import { timeScale, type TimeScale, zoomed } from "./scale.ts";
 import { TICK_SPACING, ticks } from "./ticks.ts";

@@ -1,7 +1,7 @@
 import type { Execution, ExecutionEnvelope } from "@lightcone/simulation";
-import { endOf } from "./end-of-run.ts";
+import { endOf, heldUntil } from "@lightcone/simulation/parts";
 import { type Frame, OVERHANG } from "./frame.ts";
-import { HELD_SHARE, heldShare, heldUntil } from "./held.ts";
+import { HELD_SHARE, heldShare } from "./held.ts";
 import type { Layout } from "./layout.ts";
 import { position } from "./scale.ts";
 import { spotOf } from "./spots.ts";

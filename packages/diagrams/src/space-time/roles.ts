@@ -1,11 +1,10 @@
 /** Roles and terms as ribbons along the lines of the nodes. */
 import { once } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
-import { linksOf } from "@lightcone/simulation/parts";
+import { endOf, linksOf } from "@lightcone/simulation/parts";
 import type { RoleLabel } from "../state/role-label.ts";
 import { roleLabelAt } from "../state/view-at.ts";
 import type { RoleMark, Stretch } from "./drawing.ts";
-import { endOf } from "./end-of-run.ts";
 import { place } from "./frame.ts";
 import { intervals, numbers } from "./intervals.ts";
 import { type Layout, layoutWording } from "./layout.ts";

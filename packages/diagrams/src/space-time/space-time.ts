@@ -1,6 +1,6 @@
 import { plainCount } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
-import { linksOf } from "@lightcone/simulation/parts";
+import { endOf, linksOf } from "@lightcone/simulation/parts";
 import { duration } from "../words/duration.ts";
 import { brief } from "../words/visible.ts";
 import { arrowsOf } from "./arrows.ts";
@@ -8,7 +8,6 @@ import { axisOf } from "./axis.ts";
 import { cutsOf } from "./cuts.ts";
 import { densityOf } from "./density.ts";
 import type { Drawing, Stretch } from "./drawing.ts";
-import { endOf } from "./end-of-run.ts";
 import { labelsIn } from "./labels.ts";
 import { lanesOf } from "./lanes.ts";
 import type { Layout } from "./layout.ts";

@@ -1,8 +1,8 @@
 import type { Execution } from "@lightcone/simulation";
+import { endOf } from "@lightcone/simulation/parts";
 import { duration } from "../words/duration.ts";
 import { across, noteAt, numberAt } from "./axis.ts";
 import type { Stabilization, Stretch } from "./drawing.ts";
-import { endOf } from "./end-of-run.ts";
 import { type Frame, place, tenth } from "./frame.ts";
 import { position } from "./scale.ts";
 import { textWidth } from "./type-size.ts";

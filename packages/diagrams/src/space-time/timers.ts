@@ -1,9 +1,10 @@
 import { once } from "@lightcone/base";
 import type { Execution, ExecutionTimer } from "@lightcone/simulation";
+import type { TimerOutcome } from "@lightcone/simulation/parts";
 import { duration } from "../words/duration.ts";
 import { nodeName } from "../words/message.ts";
 import { labelTimer } from "../words/step-words.ts";
-import type { TimerMark, TimerOutcome } from "./drawing.ts";
+import type { TimerMark } from "./drawing.ts";
 import { type Frame, OVERHANG, place } from "./frame.ts";
 import type { Layout } from "./layout.ts";
 import { position } from "./scale.ts";

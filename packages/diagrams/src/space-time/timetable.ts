@@ -1,8 +1,7 @@
 import { once } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
-import { linksOf } from "@lightcone/simulation/parts";
+import { linksOf, medianDelay, type TimerEnd, timerEnds } from "@lightcone/simulation/parts";
 import { inOrder, type Intervals, intervals, numbers } from "./intervals.ts";
-import { type TimerEnd, timerEnds } from "./timer-ends.ts";
 
 /** The times of everything in an execution (microseconds), indexed for the queries of a window. */
 export type Timetable = {
@@ -49,12 +48,6 @@ export const timetableOf = once((execution: Execution): Timetable => {
     typicalDelay,
   };
 });
-
-function medianDelay({ envelopes }: Execution): number | null {
-  const arrived = envelopes.filter(({ arrivesAt }) => arrivesAt !== null);
-  const delays = numbers(arrived, ({ sentAt, arrivesAt }) => arrivesAt! - sentAt).sort();
-  return delays[Math.floor(delays.length / 2)] ?? null;
-}
 
 /** A node is up from the beginning until it crashes, and again from its next event on. */
 function upTimes(execution: Execution, node: number): (readonly [number, number])[] {

@@ -1,14 +1,8 @@
 /** The view of a state whose protocol describes none. */
 import type { LogView, StateView, Value, ViewPart, ViewText } from "@lightcone/simulation";
+import { defaultRoleAndTerm } from "@lightcone/simulation/parts";
 import { isList, isRecord } from "../words/inspect.ts";
 import { clip } from "../words/visible.ts";
-
-/** The role and the term, if a state has fields with the usual names. */
-export function defaultRoleAndTerm(state: Value): StateView {
-  if (!isRecord(state) || typeof state["role"] !== "string") return {};
-  const term = state["term"] ?? state["currentTerm"];
-  return { role: state["role"], ...(typeof term === "number" && { term }) };
-}
 
 /** One part for each field. A list named `log` or `entries` becomes a log, and deep records are taken apart. */
 export function defaultView(state: Value): StateView {

@@ -1,7 +1,6 @@
 import type { Execution, Value } from "@lightcone/simulation";
-import { linksOf } from "@lightcone/simulation/parts";
+import { endOf, isCut, linksOf } from "@lightcone/simulation/parts";
 import { html, type Markup } from "../markup/markup.ts";
-import { endOf, isCut } from "../space-time/end-of-run.ts";
 import type { Layout } from "../space-time/layout.ts";
 import { latestBy } from "../space-time/moment.ts";
 import { duration } from "../words/duration.ts";

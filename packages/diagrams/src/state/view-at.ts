@@ -1,7 +1,8 @@
 import { once } from "@lightcone/base";
 import type { Execution, StateView } from "@lightcone/simulation";
+import { defaultRoleAndTerm } from "@lightcone/simulation/parts";
 import { timetableOf } from "../space-time/timetable.ts";
-import { defaultRoleAndTerm, defaultView } from "./default-view.ts";
+import { defaultView } from "./default-view.ts";
 import { type RoleLabel, roleLabelOf } from "./role-label.ts";
 import { shownState } from "../words/shown-facts.ts";
 import { english } from "../words/wording.ts";

@@ -1,5 +1,5 @@
 import { type Baseline, isPhrase } from "@lightcone/base";
-import { baseline } from "@lightcone/contract/parts";
+import { baseline, probe } from "@lightcone/contract/parts";
 import { z } from "zod";
 import type { LessonIR } from "../model/ir.ts";
 import { syntaxProblem } from "../diagnostics/json.ts";
@@ -9,10 +9,18 @@ import type { Loaded } from "../diagnostics/problem.ts";
 const recordingVersion = 4;
 
 /**
- * Version 3 adds `baseline` and `rules` to an exercise that names a scene, and version 4 the number of its scenarios.
+ * Version 3 adds `baseline` and `rules` to an exercise that names a scene, and version 4 the number of its scenarios,
+ * and `probes` and `patterns` to an exercise with feedback.
  * A file has the oldest version that can hold it.
  */
-export function chooseRecordingVersion({ baseline }: { readonly baseline?: Baseline | undefined }): number {
+export function chooseRecordingVersion({
+  baseline,
+  patterns,
+}: {
+  readonly baseline?: Baseline | undefined;
+  readonly patterns?: unknown;
+}): number {
+  if (patterns !== undefined) return 4;
   if (baseline === undefined) return 2;
   return baseline.scenarios === undefined ? 3 : 4;
 }
@@ -37,6 +45,8 @@ const content = z.union([
     wrong: z.record(z.string(), z.string()),
     test: z.object({ code: z.string(), wordings: z.array(z.string()) }).optional(),
     baseline: z.optional(baseline),
+    probes: z.array(probe).optional(),
+    patterns: z.record(z.string(), z.string()).optional(),
     rules: z.object({ limits: z.array(z.array(sentence)), checks: texts }).optional(),
   }),
 ]);

@@ -1,5 +1,6 @@
 import { createInputCell, createNotebook, type ExerciseTest, type PublishedCode } from "@lightcone/cells";
 import type { Piece } from "@lightcone/cells/exercises";
+import type { WrongAnswer } from "./exercises.ts";
 import type { LessonExercise, LessonIR } from "./ir.ts";
 
 /** All code of a lesson: first the inputs, then cells and solutions in the order of the text. */
@@ -27,6 +28,10 @@ export function lessonRunBy<Lesson extends Pick<LessonIR, "exercises">>(lesson: 
 /** The site never has the solution of a graded exercise. Its starter takes that place. */
 export const publishedSolution = ({ isGraded, start, solution }: LessonExercise): string =>
   (isGraded ? start : solution).text;
+
+/** The name of the wrong answer whose feedback fits this one; null if the evidence explains it. */
+export const findFeedbackSource = ({ name, feedback, like }: WrongAnswer): string | null =>
+  feedback === "" ? like : name;
 
 /** For each cell and exercise, the ids of the inputs, cells and exercises that run before it, in that order. */
 export function ancestorsOf(

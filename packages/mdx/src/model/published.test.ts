@@ -88,6 +88,8 @@ test.each([
     );
     const recorded = {
       rules: { checks: ["it is raft"] },
+      probes: [{ data: "raft" }],
+      patterns: { computed: "the hash of raft" },
       wrong: {
         plain: '["check 1"]',
         constant: '["check 2","bare"]',
@@ -98,6 +100,7 @@ test.each([
     };
     const published = selectPublishedVerdicts(lesson, lesson.exercises[1]!, recorded);
     expect(Object.keys(published.wrong)).toEqual(kept === "all" ? Object.keys(recorded.wrong) : kept);
-    expect(published.rules).toBe(kept === "all" ? recorded.rules : undefined);
+    for (const field of ["rules", "probes", "patterns"])
+      expect(published[field]).toBe(kept === "all" ? recorded[field] : undefined);
   },
 );

@@ -11,9 +11,17 @@ export const usesHiddenSolution = ({ exercises }: Exercises, cell: string): bool
   exercises.some(({ isGraded, usedBy }) => isGraded && usedBy.includes(cell));
 
 /** The recorded verdicts that can quote values of a test. `wrong` has the check and the reason that each wrong answer fails with. */
-type Verdicts = { readonly wrong?: Readonly<Record<string, string>>; readonly rules?: unknown };
+type Verdicts = {
+  readonly wrong?: Readonly<Record<string, string>>;
+  readonly rules?: unknown;
+  readonly probes?: unknown;
+  readonly patterns?: unknown;
+};
 
-/** The verdicts that readers may get. If the test ran with another exercise's hidden solution, they keep only the test's own words. */
+/**
+ * The verdicts that readers may get. If the test ran with another exercise's hidden solution, they keep only the test's own words,
+ * and no probes: those and their patterns depend on that solution.
+ */
 export function selectPublishedVerdicts<Recorded extends Verdicts>(
   lesson: LessonIR,
   exercise: LessonExercise,
@@ -23,7 +31,13 @@ export function selectPublishedVerdicts<Recorded extends Verdicts>(
   const wrong = Object.entries(recorded.wrong ?? {}).filter(([, reason]) =>
     isWrittenIn(exercise.test.text, reason),
   );
-  return { ...recorded, wrong: Object.fromEntries(wrong), rules: undefined };
+  return {
+    ...recorded,
+    wrong: Object.fromEntries(wrong),
+    rules: undefined,
+    probes: undefined,
+    patterns: undefined,
+  };
 }
 
 function isJudgedWithHiddenSolution(lesson: LessonIR, exercise: LessonExercise): boolean {

@@ -134,7 +134,16 @@ export const examples: Notes = {
     "scene.milliseconds",
   ],
   "At 80 ms, a pause stops the shop for 1 second.": ["scene.pausesFor"],
-  "The stock begins with lamps: 3.": ["scene.beginsWith"],
+  "The crash loses the call “POST /charges” from the shop to the bank and 2 more messages.": [
+    "scene.crashLoses",
+    "scene.otherMessages",
+  ],
+  "For Ann, “finds lamp” is false.": ["scene.factIs", "scene.isFalse"],
+  "For Ann, “finds lamp” is true.": ["scene.isTrue"],
+  "For Ann, “basket” is empty.": ["scene.isEmpty"],
+  "The calls in this run come from these lines of your code: line 4 (2 × POST /charges).": [
+    "verdict.lineNumber",
+  ],
   "At 0 ms, Ann sends “POST /orders” to the shop.": ["scene.customerSends"],
   "At 40 ms, the call “POST /charges” from the shop to the bank gets lost.": [
     "scene.messageLost",

@@ -3,7 +3,7 @@ import { createPlainScenario, drawNaming, joinWaves } from "./customers.ts";
 import { Dice } from "./dice.ts";
 import type { Knowledge, Target } from "./knowledge.ts";
 import { listUnusualPicks, MOST_PICKS, PLAIN_PICKS } from "./picks.ts";
-import type { Picks, Scenario, Storm } from "./scenario.ts";
+import { findLongestMs, type Picks, type Scenario, type Storm } from "./scenario.ts";
 import type { Scene } from "./stage.ts";
 
 /** How a scenario differs from a crowd of plain customers who all come at once. */
@@ -49,7 +49,7 @@ export function* generateAtLimits(
 /** Two customers meet each kind of fault at its full length, all faults between two services together, and a fault at the edge of each long time in the code. */
 export function* generateAtEdges(scene: Scene, knowledge: Knowledge, seed: number): Generator<Scenario> {
   const dice = new Dice(seed, "scenarios at edges");
-  const size = Math.min(2, scene.limits.customers);
+  const size = Math.min(2, scene.mostCustomers);
   const build = (extreme: Extreme, affordableMs: number) =>
     buildScenario(extreme, size, { scene, dice, affordableMs });
   const lasting = knowledge.targets.filter(({ kind }) => kind !== "lose");
@@ -59,7 +59,7 @@ export function* generateAtEdges(scene: Scene, knowledge: Knowledge, seed: numbe
   const bothWays = Map.groupBy(knowledge.targets, ({ link }) => link.split(" ").sort().join());
   for (const targets of [...oneWay.values(), ...bothWays.values()])
     if (targets.length > 1) yield build({ targets }, knowledge.drawAffordableMs(dice));
-  if (scene.limits.customers > SMALLEST_BURSTS) yield* generateBursts(scene, knowledge);
+  if (scene.mostCustomers > SMALLEST_BURSTS) yield* generateBursts(scene, knowledge);
   const times = knowledge.numbers.filter((ms) => ms >= 1_000 && ms <= scene.longestGapMs);
   const earlyMs = Math.ceil(3 * scene.latencyMs[1]);
   for (const ms of times.toReversed())
@@ -72,7 +72,7 @@ const LARGEST_BURST = 8;
 
 /** One customer opens a window of time, and bursts come just before and just after its end. */
 function* generateBursts(scene: Scene, { numbers }: Knowledge): Generator<Scenario> {
-  const size = Math.min(LARGEST_BURST, (scene.limits.customers - 1) >> 1);
+  const size = Math.min(LARGEST_BURST, (scene.mostCustomers - 1) >> 1);
   const burst = (afterMs: number, length: number) =>
     Array.from({ length }, (_, turn) => ({ gapMs: turn === 0 ? afterMs : 0, picks: PLAIN_PICKS }));
   for (const ms of numbers.filter((one) => one >= 100 && one <= 10_000).slice(0, 4))
@@ -102,7 +102,6 @@ function buildScenario(extreme: Extreme, size: number, { scene, dice, affordable
 
 /** Strikes as often and as long as the limits allow. */
 function createStorm(target: Target, { limits }: Scene, affordableMs: number): Storm {
-  const upToMs = target.kind === "lose" ? 0 : limits[target.kind]!.upToMs;
-  const ms = Math.min(upToMs, affordableMs, limits.totalMs ?? Infinity);
+  const ms = Math.min(findLongestMs(limits, target.kind), affordableMs, limits.totalMs ?? Infinity);
   return { ...target, after: 0, skip: 0, share: 1, times: Infinity, drawMs: () => ms };
 }

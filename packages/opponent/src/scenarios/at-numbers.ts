@@ -10,14 +10,15 @@ const MOST_NUMBERS = 12;
 export function* generateAtNumbers(scene: Scene, numbers: readonly number[]): Generator<Scenario> {
   const plain = createPlainScenario(scene);
   const arrive = (...all: Picks[]) => joinWaves([all.map((picks) => ({ gapMs: 0, picks }))]);
-  const ask = (any: Any) => scene.request({ id: "1", atMs: 0, any, earlier: [] });
-  const alone = aimPicks(numbers, ask);
-  for (const picks of alone) yield { ...plain, customers: arrive(picks) };
   for (const picks of aimPicks(numbers, (any) => scene.state?.({ any }))) yield { ...plain, picks };
-  if (scene.limits.customers === 1) return;
+  const { request } = scene;
+  if (request === undefined) return;
+  const ask = (any: Any) => request({ id: "1", atMs: 0, any, earlier: [] });
+  for (const picks of aimPicks(numbers, ask)) yield { ...plain, customers: arrive(picks) };
+  if (scene.mostCustomers === 1) return;
   // Some choices exist only for a later customer.
   const earlier = [{ at: "", facts: {}, ...ask(createAny(PLAIN_PICKS)), atMs: 0 }];
-  for (const picks of aimPicks(numbers, (any) => scene.request({ id: "2", atMs: 0, any, earlier })))
+  for (const picks of aimPicks(numbers, (any) => request({ id: "2", atMs: 0, any, earlier })))
     yield { ...plain, customers: arrive(PLAIN_PICKS, picks) };
 }
 

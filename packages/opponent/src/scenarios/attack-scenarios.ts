@@ -4,17 +4,22 @@ import type { Meter } from "@lightcone/simulation";
 import { UnseenRun } from "@lightcone/simulation/parts";
 import type { Activity } from "../activity.ts";
 import { measureAllowance } from "../budget.ts";
+import { takeTurns } from "../take-turns.ts";
 import { generateAtEdges, generateAtLimits } from "./at-limits.ts";
 import { generateAtNumbers } from "./at-numbers.ts";
 import { generateByChance } from "./by-chance.ts";
+import { withClocks } from "./clocks.ts";
 import { createPlainScenario } from "./customers.ts";
 import { Dice } from "./dice.ts";
+import { enumerateFaults } from "./enumerate-faults.ts";
 import { Knowledge } from "./knowledge.ts";
+import { generateMajorities } from "./majorities.ts";
 import { listUnusualPicks } from "./picks.ts";
 import type { Played } from "./play.ts";
 import { playToEnd, shortenFaults } from "./play-to-end.ts";
 import { generateRaces } from "./races.ts";
 import type { FaultKind, Scenario } from "./scenario.ts";
+import { generateSequels } from "./sequels.ts";
 import { type Scene, stageScenario } from "./stage.ts";
 
 export type ScenariosAttack = {
@@ -51,13 +56,17 @@ const OVERTIME = { share: 0.2, each: 0.25 };
 
 type Source = {
   readonly name: string;
-  readonly scenarios: Iterator<Scenario>;
+  readonly scenarios: Iterator<Scenario, unknown, Played>;
+  /** How its latest scenario has gone. */
+  latest?: Played;
   /** Its share of the effort. A generator gets its turn when it has spent least, measured by this. */
   readonly share: number;
   /** A generator with a head start begins later. */
   spent: number;
   /** Whether the lengths of its waits are aimed, so that they are worth more events. */
   readonly isAimed?: true;
+  /** Whether most of its faults are long, so that code which polls can never afford them. */
+  readonly hasLongFaults?: true;
 };
 
 export function attackWithScenarios(scene: Scene, options: ScenarioOptions): ScenariosAttack {
@@ -98,16 +107,16 @@ class Search {
   spendEffort(): void {
     const { effort, effortAfterFailure, isBroken } = this.options;
     let limit = effort;
-    while (
-      this.excess === undefined &&
-      this.failures.some((failure, check) => !failure && !isBroken[check])
-    ) {
+    const goesOn = () => {
       if (this.hasFailed) limit = Math.min(limit, this.spent + effortAfterFailure);
-      if (this.spent >= limit) return;
-      const source = this.sources.reduce((a, b) => (b.spent / b.share < a.spent / a.share ? b : a));
+      const hasOpenCheck = this.failures.some((failure, check) => !failure && !isBroken[check]);
+      return this.excess === undefined && hasOpenCheck && this.spent < limit;
+    };
+    takeTurns(this.sources, goesOn, (source) => {
       const scenario = this.take(source);
       if (scenario) this.play(source, scenario);
-    }
+      return scenario !== undefined;
+    });
   }
 
   /** Chance rarely hits a number of the code, and these scenarios are few. */
@@ -127,7 +136,10 @@ class Search {
       }
       const scenario = this.take(source);
       if (scenario === undefined) continue;
-      const mostMs = this.knowledge.drawAffordableFaultMs(dice, scenario.customers.length);
+      const { length } = scenario.customers;
+      const mostMs = source.hasLongFaults
+        ? this.knowledge.measureUsualFaultMs(length)
+        : this.knowledge.drawAffordableFaultMs(dice, length);
       this.play(source, source.isAimed && this.overtime > 0 ? scenario : shortenFaults(scenario, mostMs));
     }
   }
@@ -158,7 +170,7 @@ class Search {
 
   /** Undefined if the generator has no more. */
   private take(source: Source): Scenario | undefined {
-    const next = source.scenarios.next();
+    const next = source.scenarios.next(source.latest!);
     if (!next.done) return next.value;
     this.sources = this.sources.filter((other) => other !== source);
     return undefined;
@@ -171,6 +183,7 @@ class Search {
     const overtime = source.isAimed && !this.hasFailed ? Math.max(0, this.overtime) * OVERTIME.each : 0;
     const reserve = this.hasFailed ? 0 : this.allowance - this.spent;
     const played = playToEnd(this.scene, scenario, meter, { overtime, reserve });
+    source.latest = played;
     source.spent += played.cost;
     this.spent += played.cost;
     if (source.isAimed) this.overtime -= played.cost;
@@ -188,34 +201,55 @@ class Search {
 }
 
 function listSources(scene: Scene, knowledge: Knowledge, seed: number): Source[] {
-  const { customers } = scene.limits;
+  const customers = scene.mostCustomers;
   // Equal requests rarely race.
   const racing = listUnusualPicks(scene).length > 1 ? 0.6 : 0.15;
   const races = {
     name: "races",
-    scenarios: generateRaces(scene, knowledge, seed),
+    scenarios: withClocks(scene, seed, generateRaces(scene, knowledge, seed)),
     share: racing,
     spent: 200,
   };
   const atLimits = (name: string, size: number, share: number, spent: number) => ({
     name,
-    scenarios: generateAtLimits(scene, knowledge, seed, size),
+    scenarios: withClocks(scene, seed, generateAtLimits(scene, knowledge, seed, size)),
     share,
     spent,
   });
   return [
     { name: "plain", scenarios: [createPlainScenario(scene)].values(), share: Infinity, spent: 0 },
-    { name: "chance", scenarios: generateByChance(scene, knowledge, seed), share: 0.5, spent: 0 },
+    {
+      name: "chance",
+      scenarios: withClocks(scene, seed, generateByChance(scene, knowledge, seed)),
+      share: 0.5,
+      spent: 0,
+    },
     ...(customers > 1 ? [races] : []),
     {
       name: "edges",
-      scenarios: generateAtEdges(scene, knowledge, seed),
+      scenarios: withClocks(scene, seed, generateAtEdges(scene, knowledge, seed)),
       share: 0.1,
       spent: 200,
       isAimed: true,
     },
-    atLimits("limits", Math.min(customers, SMALL_CROWD), 0.15, 300),
+    ...(customers > 0 ? [atLimits("limits", Math.min(customers, SMALL_CROWD), 0.15, 300)] : []),
     ...(customers > SMALL_CROWD ? [atLimits("crowds", customers, 0.25, 1_500)] : []),
+    // Without customers, there is little else to vary.
+    {
+      name: "enumerated",
+      scenarios: enumerateFaults(scene, knowledge),
+      share: customers > 0 ? 0.12 : 1,
+      spent: 100,
+      hasLongFaults: true,
+    },
+    { name: "majorities", scenarios: generateMajorities(scene, knowledge, seed), share: 0.4, spent: 400 },
+    {
+      name: "sequels",
+      scenarios: generateSequels(scene, knowledge, seed),
+      share: 0.25,
+      spent: 1_000,
+      hasLongFaults: true,
+    },
   ];
 }
 

@@ -6,7 +6,7 @@ import { type Arrival, createPlainScenario, drawNaming, joinWaves } from "./cust
 import { Dice } from "./dice.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { PLAIN_PICKS } from "./picks.ts";
-import type { Picks, Scenario, Storm } from "./scenario.ts";
+import { findLongestMs, type Picks, type Scenario, type Storm } from "./scenario.ts";
 import type { Scene } from "./stage.ts";
 
 /** Small scenarios are cheap and refute most wrong answers, so this many come first. */
@@ -33,7 +33,7 @@ class Inventor {
     this.knowledge = knowledge;
     this.dice = dice;
     this.affordableMs = knowledge.drawAffordableMs(dice);
-    this.room = scene.limits.customers;
+    this.room = scene.mostCustomers;
   }
 
   invent(isSmall: boolean): Scenario {
@@ -41,7 +41,7 @@ class Inventor {
     const count = isSmall ? dice.choose(1, 1, 2, 2, 3) : dice.choose(1, 2, 2, 3);
     const waves = Array.from({ length: count }, (_, wave) => this.inventWave(isSmall, wave === 0));
     const troubled = waves.flat();
-    if (dice.chance(0.4)) waves.push(this.inventProbe(troubled));
+    if (troubled.length > 0 && dice.chance(0.4)) waves.push(this.inventProbe(troubled));
     const [leastMs, mostMs] = scene.latencyMs;
     const seed = 1 + dice.below(1_000_000_000);
     return {
@@ -131,12 +131,11 @@ class Inventor {
     const kind = dice.chooseFrom([...new Set(knowledge.targets.map((target) => target.kind))]);
     const target = dice.chooseFrom(knowledge.targets.filter((one) => one.kind === kind));
     if (target === undefined) return undefined;
-    const mostMs = target.kind === "lose" ? 0 : scene.limits[target.kind]!.upToMs;
+    const mostMs = findLongestMs(scene.limits, target.kind);
     const sameMs = mostMs && this.drawSpan(mostMs);
     const isMixed = mostMs > 0 && dice.chance(0.3);
     const times = dice.choose(1, 1, 2, 4, knowledge.drawCount(dice, 60) ?? 3, 1 + dice.upTo(60));
-    const loses =
-      target.kind === "crash" ? dice.choose(undefined, "call" as const, "all" as const) : undefined;
+    const loses = target.kind === "crash" ? dice.choose<Storm["loses"]>(undefined, [0], "all") : undefined;
     return {
       ...target,
       ...(loses && { loses }),

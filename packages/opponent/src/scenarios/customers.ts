@@ -24,9 +24,9 @@ export function joinWaves(waves: readonly (readonly Arrival[])[], name = nameInO
   return arrivals.map((arrival, number) => ({ ...arrival, number, id: name(number) }));
 }
 
-/** One ordinary customer, and no fault. */
-export const createPlainScenario = ({ latencyMs }: Scene): Scenario => ({
-  customers: joinWaves([[{ gapMs: 0, picks: PLAIN_PICKS }]]),
+/** One ordinary customer, if the scene has any, and no fault. */
+export const createPlainScenario = ({ request, latencyMs }: Scene): Scenario => ({
+  customers: request ? joinWaves([[{ gapMs: 0, picks: PLAIN_PICKS }]]) : [],
   strikes: [],
   addressedBy: "call",
   storms: [],
@@ -35,4 +35,5 @@ export const createPlainScenario = ({ latencyMs }: Scene): Scenario => ({
   latencySeed: null,
   midnight: null,
   choiceSeed: 1,
+  clockOffsetsMs: {},
 });

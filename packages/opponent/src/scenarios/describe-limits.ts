@@ -17,11 +17,12 @@ export function describeTime(ms: number): Phrase {
 
 /** One entry for each item of a list. */
 export function describeLimits({ limits, latencyMs, longestGapMs, patienceMs }: Scene): Sentence[][] {
-  const { customers, delay, pause, crash, faults, totalMs, notes = [] } = limits;
+  const { customers = 0, delay, pause, crash, clocks, faults, totalMs, notes = [] } = limits;
   const [least, most] = latencyMs.map(describeTime) as [Phrase, Phrase];
+  const patience = (delay ?? pause ?? crash) ? "limitLongerPatience" : "limitPatience";
   const items: Sentence[][] = [
     [
-      phrase("limitCustomers", { count: customers }),
+      ...(customers > 0 ? [phrase("limitCustomers", { count: customers })] : []),
       ...(customers > 1 ? [phrase("limitGap", { time: describeTime(longestGapMs) })] : []),
     ],
     ...notes.map((note) => [note]),
@@ -30,14 +31,11 @@ export function describeLimits({ limits, latencyMs, longestGapMs, patienceMs }: 
         ? phrase("eachMessageTakes", { time: most })
         : phrase("limitLatency", { least, most }),
     ],
+    clocks === undefined ? [] : [phrase("limitClocks", { time: describeTime(clocks.offByMs) })],
     ...describeFaults(limits),
     faults === undefined ? [] : [phrase("limitFaults", { count: faults })],
     totalMs === undefined ? [] : [phrase("limitTotal", { time: describeTime(totalMs) })],
-    [
-      phrase((delay ?? pause ?? crash) ? "limitLongerPatience" : "limitPatience", {
-        time: describeTime(patienceMs),
-      }),
-    ],
+    customers === 0 ? [] : [phrase(patience, { time: describeTime(patienceMs) })],
   ];
   return items.filter((sentences) => sentences.length > 0);
 }
@@ -49,18 +47,21 @@ function describeFaults({ lose, delay, pause, crash }: Limits): Phrase[][] {
     const values = { link: describeLink(delay), time: describeTime(delay.upToMs) };
     items.push([phrase("limitDelay", values), ...describeCounts(delay)]);
   }
-  if (pause) items.push([phrase("limitPause", describeNodes(pause)), ...describeCounts(pause)]);
-  if (crash) items.push([phrase("limitCrash", describeNodes(crash)), ...describeCounts(crash)]);
+  if (pause) {
+    const values = { peers: pause.nodes, time: describeTime(pause.upToMs) };
+    items.push([phrase("limitPause", values), ...describeCounts(pause)]);
+  }
+  if (crash) items.push([describeCrash(crash), ...describeCounts(crash)]);
   return items;
 }
 
 const describeLink = ({ between }: NonNullable<Limits["lose"]>): Phrase =>
   between ? phrase("betweenPeers", { peers: between }) : phrase("betweenServices");
 
-const describeNodes = ({ nodes, upToMs }: NonNullable<Limits["crash"]>) => ({
-  peers: nodes,
-  time: describeTime(upToMs),
-});
+const describeCrash = ({ nodes, upToMs }: NonNullable<Limits["crash"]>): Phrase =>
+  upToMs === undefined
+    ? phrase("limitLastingCrash", { peers: nodes })
+    : phrase("limitCrash", { peers: nodes, time: describeTime(upToMs) });
 
 const describeCounts = ({ perCall, times }: NonNullable<Limits["lose"]>): Phrase[] => [
   ...(perCall === undefined ? [] : [phrase("limitPerCall", { count: perCall })]),

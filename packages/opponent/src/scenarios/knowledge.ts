@@ -5,12 +5,13 @@ import type { Played } from "./play.ts";
 import { type Link, mayStrike } from "./saboteur.ts";
 import { type Blow, FAULT_KINDS } from "./scenario.ts";
 import type { Scene } from "./stage.ts";
+import { Troubles } from "./troubles.ts";
 
 /** A kind of fault, with a link whose messages can set it off. */
 export type Target = Omit<Blow, "ms"> & { readonly link: string };
 
 /** While nothing else happens, an endless timer may cost about this many events in one gap or fault. Rarely, it may cost far more. */
-const BACKGROUND = { usual: 15, most: 4_000 };
+const BACKGROUND = { usual: 15, long: 200, most: 4_000 };
 
 /** Heartbeats and polling down to this interval get shorter waits. Faster ones use up the answer's events instead. */
 const FASTEST_PACE_MS = 10;
@@ -18,9 +19,13 @@ const FASTEST_PACE_MS = 10;
 /** Code polls if it repeats a timer or a call more often than this for each customer. */
 const POLLS = 100;
 
+/** The shares of the spans that end just after, and just before, a time that the code knows. */
+const AIM = { after: 0.4, before: 0.1 };
+
 export class Knowledge {
   readonly numbers: readonly number[];
   readonly targets: Target[] = [];
+  readonly troubles = new Troubles();
   private readonly timers: number[] = [];
   private readonly links = new Set<string>();
   private readonly scene: Scene;
@@ -35,10 +40,13 @@ export class Knowledge {
     this.paceMs = Math.max(FASTEST_PACE_MS, paceMs);
   }
 
-  learn({ saboteur, scenario, untilMs }: Played): void {
+  learn(played: Played): void {
+    const { saboteur, scenario, untilMs } = played;
+    this.troubles.learn(played);
     const { repeats } = saboteur.activity;
-    if (repeats > POLLS * scenario.customers.length && saboteur.totalMs > 0) {
-      const paceMs = (Math.min(untilMs, saboteur.totalMs) * scenario.customers.length) / repeats;
+    const { length } = scenario.customers;
+    if (length > 0 && repeats > POLLS * length && saboteur.totalMs > 0) {
+      const paceMs = (Math.min(untilMs, saboteur.totalMs) * length) / repeats;
       this.pollMs = Math.min(this.pollMs, Math.max(FASTEST_PACE_MS, paceMs));
     }
     for (const ms of saboteur.activity.timers.keys()) {
@@ -46,6 +54,11 @@ export class Knowledge {
       if (!this.timers.includes(rounded)) this.timers.push(rounded);
     }
     for (const [name, link] of saboteur.links) if (!this.links.has(name)) this.addLink(name, link);
+  }
+
+  /** A long gap or fault that many scenarios can afford. */
+  get longSpanMs(): number {
+    return Math.ceil(this.paceMs * BACKGROUND.long);
   }
 
   /** The longest gap or fault that the next scenario can afford. */
@@ -58,12 +71,24 @@ export class Knowledge {
     return Math.ceil((this.pollMs * drawBackground(dice)) / customers);
   }
 
-  /** A time from 1 to `mostMs`. It is often just longer than a timer or a number of the code. */
+  /** The same without the rare long ones. */
+  measureUsualFaultMs(customers: number): number {
+    return Math.ceil((this.pollMs * BACKGROUND.usual) / customers);
+  }
+
+  /** A time from 1 to `mostMs`. It is often just longer than a timer or a number of the code, and sometimes just shorter. */
   drawSpan(dice: Dice, mostMs: number): number {
     const known = dice.choose(this.timers, this.numbers).filter((ms) => ms >= 10 && ms < mostMs);
-    const aimed = dice.chance(0.4) ? dice.chooseFrom(known) : undefined;
-    const ms = aimed === undefined ? dice.upTo(mostMs) : Math.ceil(aimed) + 1 + dice.upTo(100);
-    return Math.max(1, Math.min(mostMs, ms));
+    const roll = dice.fraction();
+    const aimed =
+      roll < AIM.after || (roll < AIM.after + AIM.before && known.length > 0)
+        ? dice.chooseFrom(known)
+        : undefined;
+    const clamp = (ms: number) => Math.max(1, Math.min(mostMs, ms));
+    if (aimed === undefined) return clamp(dice.upTo(mostMs));
+    if (roll < AIM.after) return clamp(Math.ceil(aimed) + 1 + dice.upTo(100));
+    // A call that is this late still gets its answer in time.
+    return clamp(Math.floor(aimed - 2 * this.scene.latencyMs[1]) - 1);
   }
 
   /** One of the longer times of the code, if it has any. */

@@ -3,7 +3,7 @@ import { Mistake } from "@lightcone/simulation";
 import type { Scenarios } from "@lightcone/simulation/parts";
 import type { Picks } from "./scenario.ts";
 
-export type Any = Parameters<Scenarios["request"]>[0]["any"];
+export type Any = Parameters<NonNullable<Scenarios["request"]>>[0]["any"];
 
 const PICK_COUNT = 8;
 const HIGHEST_PICK = 0.999;
@@ -49,7 +49,8 @@ export function createAny(picks: Picks): Any {
 }
 
 /** The picks that change one fact of the plain request, and those that change all. */
-export function listUnusualPicks({ request }: Scenarios): Picks[] {
+export function listUnusualPicks({ request }: Pick<Scenarios, "request">): Picks[] {
+  if (request === undefined) return [];
   const alternatives: number[][] = [];
   const any: Any = {
     of(first, ...others) {

@@ -42,5 +42,6 @@ export function shortenFaults(scenario: Scenario, mostMs: number): Scenario {
     ...storm,
     drawMs: () => Math.min(storm.drawMs(), mostMs),
   }));
-  return { ...scenario, storms };
+  const strikes = scenario.strikes.map((strike) => ({ ...strike, ms: Math.min(strike.ms, mostMs) }));
+  return { ...scenario, storms, strikes };
 }

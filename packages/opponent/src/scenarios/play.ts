@@ -10,7 +10,7 @@ import {
   UnseenRun,
   withoutPrints,
 } from "@lightcone/simulation/parts";
-import { describeThrown } from "../report-failure.ts";
+import { describeThrown } from "../describe-thrown.ts";
 import { LONGEST_WAIT_MS, Saboteur } from "./saboteur.ts";
 import type { Scenario } from "./scenario.ts";
 import { type Scene, type Staged, stageScenario } from "./stage.ts";
@@ -29,11 +29,17 @@ export type Played = {
   readonly cost: number;
 };
 
+/** It is told how each of its scenarios has gone. */
+export type ScenarioGenerator = Generator<Scenario, void, Played>;
+
 /** The events between two looks at the run. */
 const STRIDE = 16;
 
 /** After the last answer and the last fault, a run goes on for this many events, because harm may come late. */
 const TAIL = { events: 30, perCustomer: 6 };
+
+/** Without customers, nothing shows that the services have done their work, so a run that does not come to rest goes on for this many events. */
+const TAIL_WITHOUT_CUSTOMERS = 1_000;
 
 /** A check may fail only because work is unfinished, so a failure is believed after this many further events, and more for a crowd. */
 const LONGEST_TAIL = 3_000;
@@ -67,8 +73,9 @@ export const measureUsualLimit = ({ customers }: Scenario): number =>
 export function playScenario(scene: Scene, given: Scenario, meter: Meter, options: Options = {}): Played {
   const playing = new Playing(scene, given, meter, options);
   const { staged, saboteur, run } = playing;
-  const usualTail = TAIL.events + TAIL.perCustomer * given.customers.length;
-  const longestTail = options.shortTail ?? LONGEST_TAIL + LONGEST_RUN.perCustomer * given.customers.length;
+  const { length } = given.customers;
+  const usualTail = length === 0 ? TAIL_WITHOUT_CUSTOMERS : TAIL.events + TAIL.perCustomer * length;
+  const longestTail = options.shortTail ?? LONGEST_TAIL + LONGEST_RUN.perCustomer * length;
   const glance = playing.glance(usualTail);
   let verdict = options.isHasty && glance?.failures?.some(Boolean) ? glance : playing.judgeAfter(usualTail);
   const isInDoubt = () => verdict !== glance && verdict.failures?.some(Boolean) && playing.goesOn;
@@ -91,13 +98,10 @@ export function playScenario(scene: Scene, given: Scenario, meter: Meter, option
   }
   const isLong = playing.work > measureUsualLimit(given);
   if (isLong && glance && listReasons(glance) === listReasons(verdict)) verdict = glance;
-  const strikes = saboteur.struck.map(
-    ({ link: _link, request: _request, atMs: _at, message: _sent, ...strike }) => strike,
-  );
   const freeEvents = Math.min(run.idleEvents, IDLE_TIMERS.free) * IDLE_TIMERS.weight;
   const cost = OVERHEAD + playing.work - freeEvents;
   return {
-    scenario: { ...given, strikes, storms: [] },
+    scenario: { ...given, strikes: saboteur.strikes, storms: [] },
     staged,
     saboteur,
     routeErrors: run.routeErrors,

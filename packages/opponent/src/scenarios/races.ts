@@ -6,7 +6,7 @@ import { type Arrival, createPlainScenario, joinWaves } from "./customers.ts";
 import { Dice } from "./dice.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { listUnusualPicks, PLAIN_PICKS } from "./picks.ts";
-import type { Picks, Scenario, Storm } from "./scenario.ts";
+import { findLongestMs, type Picks, type Scenario, type Storm } from "./scenario.ts";
 import type { Scene } from "./stage.ts";
 
 /** A request rarely has more messages than this. */
@@ -50,14 +50,14 @@ class Race {
     if (faultMs > this.nowMs && dice.chance(0.5)) this.add(faultMs * (0.5 + dice.fraction() / 2), later);
     this.add(faultMs + this.drawHops(3 * MESSAGES), later);
     if (dice.chance(0.6)) this.addFollowers(later);
-    const waves = this.arrivals.slice(0, scene.limits.customers).map((arrival) => [arrival]);
+    const waves = this.arrivals.slice(0, scene.mostCustomers).map((arrival) => [arrival]);
     if (dice.chance(0.3)) storms.push(...this.inventStorm(waves.length - 1, dice.below(MESSAGES / 2)));
     return { ...createPlainScenario(scene), customers: joinWaves(waves), storms };
   }
 
   private chooseRivals(): Picks[] {
     const { scene, dice, variants } = this;
-    const most = Math.min(MOST_RIVALS, scene.limits.customers - 2);
+    const most = Math.min(MOST_RIVALS, scene.mostCustomers - 2);
     const count = Math.min(most, dice.choose(1 + dice.below(MOST_RIVALS), most));
     const common = dice.choose(PLAIN_PICKS, dice.chooseFrom(variants)!);
     const combine = (picks: Picks) => picks.map((pick, place) => Math.max(pick, common[place]!));
@@ -77,8 +77,8 @@ class Race {
   private inventStorm(after: number, skip: number): Storm[] {
     const { scene, knowledge, dice } = this;
     const target = dice.chooseFrom(knowledge.targets.filter(({ kind }) => kind !== "lose"));
-    if (target === undefined || target.kind === "lose") return [];
-    const { upToMs } = scene.limits[target.kind]!;
+    if (target === undefined) return [];
+    const upToMs = findLongestMs(scene.limits, target.kind);
     const mostMs = this.drawLongest(Math.min(upToMs, scene.limits.totalMs ?? Infinity));
     const shortMs = Math.min(mostMs, Math.ceil(2 * MESSAGES * scene.latencyMs[1]) + 1);
     const ms = dice.choose(mostMs, mostMs, knowledge.drawSpan(dice, mostMs), after === 0 ? shortMs : mostMs);

@@ -3,11 +3,23 @@ import type { Fault, ScriptLine } from "@lightcone/simulation";
 import type { Interceptor, Limits, SceneFault, SentMessage } from "@lightcone/simulation/parts";
 import { Activity } from "../activity.ts";
 import { Dice } from "./dice.ts";
-import type { Address, Blow, FaultKind, Scenario, Storm, Strike } from "./scenario.ts";
+import {
+  type Address,
+  type Blow,
+  type Customer,
+  type FaultKind,
+  findLongestMs,
+  type Scenario,
+  type Storm,
+  type Strike,
+} from "./scenario.ts";
 import type { Scene } from "./stage.ts";
 
 /** The most faults of a scenario whose limits name no number. */
 const MOST_FAULTS = 500;
+
+/** Only the first messages and timers of a run are remembered. */
+const MOST_REMEMBERED = 1_000;
 
 /** No timer is awaited for longer than this after the last fault. */
 export const LONGEST_WAIT_MS = 172_800_000;
@@ -21,8 +33,22 @@ export type Link = { readonly from: string; readonly to: string };
 /** `call` is the call that the message makes or answers. `request` is its method and its path. */
 type Sighting = SentMessage & { readonly link: Link; readonly call: string; readonly request: string };
 
+/** A message, with the number of the latest customer. */
+export type Seen = Sighting & { readonly address: Address; readonly customer: number };
+
+export type Timer = { readonly setMs: number; readonly dueMs: number };
+
 /** A strike that has happened. */
-export type Struck = Strike & Pick<Sighting, "link" | "request" | "atMs" | "message">;
+export type Struck = Strike &
+  Pick<Sighting, "link" | "request" | "atMs" | "message"> & {
+    /** Whether it is a crash without a restart. */
+    readonly isLasting: boolean;
+    /** The messages that a crash has taken along. */
+    readonly lost: Sighting[];
+  };
+
+/** A node that crashes at the end of this moment, and the number of messages that it has sent since the strike. */
+type Dying = { readonly crash: Struck; sent: number };
 
 type Fields = Partial<Record<"id" | "request" | "body", string>> & { readonly type: string };
 
@@ -31,18 +57,29 @@ const isSuccess = (message: SentMessage["message"]): boolean =>
 
 export const nameLink = ({ from, to }: Link): string => `${from} ${to}`;
 
+/** The `place` in the address of the nth message on a link since this customer has come. */
+export const namePlace = (nth: number, customer: number, link: Link): string =>
+  `${nth} ${customer} ${nameLink(link)}`;
+
+export const isBetweenServices = ({ from, to }: Link): boolean => from !== "" && to !== "";
+
 /** Whether the limits let this blow follow from a message on this link. */
-export function mayStrike(limits: Limits, { kind, node }: Omit<Blow, "ms">, { from, to }: Link): boolean {
+export function mayStrike(limits: Limits, { kind, node }: Omit<Blow, "ms">, link: Link): boolean {
+  const { from, to } = link;
   if (kind === "pause" || kind === "crash") return node === from || node === to;
   const { between = [from, to] } = limits[kind]!;
-  return from !== "" && to !== "" && between.includes(from) && between.includes(to);
+  return isBetweenServices(link) && between.includes(from) && between.includes(to);
 }
 
 export class Saboteur implements Interceptor {
   readonly struck: Struck[] = [];
+  /** The same for a scenario. */
+  readonly strikes: Strike[] = [];
   /** The same for the simulator, and as checks see it. */
   readonly faults: Fault[] = [];
   readonly sceneFaults: SceneFault[] = [];
+  readonly seen: Seen[] = [];
+  readonly timers: Timer[] = [];
   readonly links = new Map<string, Link>();
   readonly activity = new Activity();
   /** When the last of the timers so far is due. */
@@ -62,14 +99,14 @@ export class Saboteur implements Interceptor {
   /** For each call, its losses and delays, and whether its latest message is a success that has been spared. */
   private readonly byCall = new Map<string, { lose: number; delay: number; isAnswered: boolean }>();
   private readonly busyUntil = new Map<string, number>();
-  private readonly losingAllAt = new Map<string, number>();
+  private readonly dying = new Map<string, Dying>();
   private sentRequests = 0;
   private openRequests = 0;
 
   constructor(scene: Scene, scenario: Scenario, requests: readonly ScriptLine[]) {
     this.scene = scene;
     this.scenario = scenario;
-    this.calmMs = requests.at(-1)!.atMs;
+    this.calmMs = requests.at(-1)?.atMs ?? 0;
     this.planned = new Map(scenario.strikes.map((strike) => [strike.address[scenario.addressedBy], strike]));
     this.storms = scenario.storms.map((storm) => ({ ...storm }));
     this.dice = new Dice(Math.floor(scenario.choiceSeed), "storms");
@@ -77,6 +114,7 @@ export class Saboteur implements Interceptor {
 
   onTimer(ms: number, dueMs: number): void {
     this.activity.countTimer(ms);
+    if (this.timers.length < MOST_REMEMBERED) this.timers.push({ setMs: addMs(dueMs, -ms), dueMs });
     if (ms < LONGEST_WAIT_MS) this.lastDueMs = Math.max(this.lastDueMs, dueMs);
   }
 
@@ -85,13 +123,23 @@ export class Saboteur implements Interceptor {
     if (sent.message.type === "Call") this.activity.countCall(sighting.request);
     const known = this.faults.length;
     const address = this.address(sighting);
-    if (this.losingAllAt.get(sent.from) === sent.atMs) this.loseWithCrash(sighting);
-    else if (this.planned.size > 0)
-      this.admit(this.planned.get(address[this.scenario.addressedBy]), sighting, address);
-    else this.rage(sighting, address);
+    const customer = this.latestCustomer.number;
+    if (this.seen.length < MOST_REMEMBERED) this.seen.push(Object.assign(sighting, { address, customer }));
+    const planned = this.planned.get(address[this.scenario.addressedBy]);
+    if (!this.loseWithCrash(sighting) && !this.admit(planned, sighting, address))
+      this.rage(sighting, address);
     const tally = this.byCall.get(sighting.call);
     if (tally) tally.isAnswered = isSuccess(sent.message) && this.faults.length === known;
     return this.faults.slice(known);
+  }
+
+  /** Whether the limits leave room for this blow after the strikes so far. */
+  mayFollow({ kind, node }: Omit<Blow, "ms">, atMs: number): boolean {
+    const { limits } = this.scene;
+    const limit = limits[kind];
+    if (limit === undefined || this.struck.length >= (limits.faults ?? MOST_FAULTS)) return false;
+    if (this.byKind[kind] >= (limit.times ?? Infinity)) return false;
+    return !("nodes" in limit) || (limit.nodes.includes(node!) && atMs > (this.busyUntil.get(node!) ?? -1));
   }
 
   private identify(sent: SentMessage): Sighting {
@@ -117,32 +165,42 @@ export class Saboteur implements Interceptor {
     this.sentRequests++;
   }
 
-  private get latestCustomer() {
-    return this.scenario.customers[Math.max(0, this.sentRequests - 1)]!;
+  private get latestCustomer(): Pick<Customer, "number" | "isProbe"> {
+    return this.scenario.customers[Math.max(0, this.sentRequests - 1)] ?? { number: 0 };
   }
 
   private address({ link, call, message }: Sighting): Address {
+    const { number } = this.latestCustomer;
+    const name = `${message.type} ${call}`;
     return {
-      call: this.count(`${message.type} ${call}`),
-      place: this.count(`${this.latestCustomer.number} ${nameLink(link)}`),
+      call: `${this.count(name)} ${name}`,
+      place: namePlace(this.count(`${number} ${nameLink(link)}`), number, link),
     };
   }
 
-  private count(name: string): string {
+  private count(name: string): number {
     const nth = (this.counts.get(name) ?? 0) + 1;
     this.counts.set(name, nth);
-    return `${nth} ${name}`;
+    return nth;
   }
 
   private rage(sighting: Sighting, address: Address): void {
     const { number, isProbe } = this.latestCustomer;
     if (isProbe) return;
     for (const storm of this.storms) {
-      const { link, after, share, drawMs, skip: _skip, times: _times, ...blow } = storm;
+      const { link, after, fromMs = 0, share, drawMs, skip: _skip, times: _times, ...blow } = storm;
       if (storm.times === 0 || number < after || !mayStrike(this.scene.limits, blow, sighting.link)) continue;
+      if (sighting.atMs < fromMs) continue;
       if (link !== undefined && link !== nameLink(sighting.link)) continue;
       if (storm.skip-- > 0 || !this.dice.chance(share)) continue;
-      if (!this.admit({ ...blow, ms: drawMs() }, sighting, address)) continue;
+      if (
+        !this.admit(
+          { ...blow, ms: Math.min(drawMs(), findLongestMs(this.scene.limits, blow.kind)) },
+          sighting,
+          address,
+        )
+      )
+        continue;
       storm.times--;
       return;
     }
@@ -152,24 +210,26 @@ export class Saboteur implements Interceptor {
     if (blow === undefined || !this.isWithinLimits(blow, sighting)) return false;
     const { kind, node, ms } = blow;
     const { link, request, atMs, message, call } = sighting;
-    this.struck.push({ ...blow, address, link, request, atMs, message });
+    const isLasting = kind === "crash" && this.scene.limits.crash!.upToMs === undefined;
+    const struck = { ...blow, address, link, request, atMs, message, isLasting, lost: [] };
+    this.strikes.push({ ...blow, address });
+    this.struck.push(struck);
     this.byKind[kind]++;
     this.totalMs += ms;
     if (kind === "lose" || kind === "delay") {
       const tally = this.byCall.get(call) ?? { lose: 0, delay: 0, isAnswered: false };
       this.byCall.set(call, { ...tally, [kind]: tally[kind] + 1 });
       this.strikeMessage(blow, sighting);
-    } else this.strikeNode(blow, node!, sighting);
+    } else this.strikeNode(struck, node!, sighting);
     return true;
   }
 
   private isWithinLimits(blow: Blow, { link, call, atMs }: Sighting): boolean {
     const { limits } = this.scene;
-    const { kind, node, ms } = blow;
-    if (!mayStrike(limits, blow, link) || this.struck.length >= (limits.faults ?? MOST_FAULTS)) return false;
-    if (this.byKind[kind] >= (limits[kind]!.times ?? Infinity)) return false;
+    const { kind, ms } = blow;
+    if (!this.mayFollow(blow, atMs) || !mayStrike(limits, blow, link)) return false;
     if (this.totalMs + ms > (limits.totalMs ?? Infinity)) return false;
-    if (kind === "pause" || kind === "crash") return atMs > (this.busyUntil.get(node!) ?? -1);
+    if (kind === "pause" || kind === "crash") return true;
     return (this.byCall.get(call)?.[kind] ?? 0) < (limits[kind]!.perCall ?? Infinity);
   }
 
@@ -180,30 +240,39 @@ export class Saboteur implements Interceptor {
     else this.add({ kind: "delay", from, to, nth, forMs }, tellOfMessage("delay", sent, addMs(atMs, forMs)));
   }
 
-  private strikeNode({ kind, ms, loses }: Blow, node: string, sighting: Sighting): void {
+  private strikeNode(struck: Struck, node: string, sighting: Sighting): void {
+    const { kind, ms, isLasting } = struck;
     const timeMs = addMs(sighting.atMs, MOMENT_MS);
-    const untilMs = addMs(timeMs, ms);
+    const untilMs = isLasting ? Infinity : addMs(timeMs, ms);
     const told = { nodes: [node], message: null, timeMs, untilMs };
     const on = { atMs: timeMs };
     this.busyUntil.set(node, untilMs);
     if (kind === "pause") return this.add({ kind, node, on, forMs: ms }, { ...told, kind });
-    if (loses !== undefined && node === sighting.from) this.loseWithCrash(sighting);
-    if (loses === "all") this.losingAllAt.set(node, sighting.atMs);
+    // A receiver has not sent this message, so its own count from 1.
+    this.dying.set(node, { crash: struck, sent: node === sighting.from ? 0 : 1 });
+    if (node === sighting.from) this.loseWithCrash(sighting);
     this.add({ kind: "crash", node, on, disk: "synced" }, { ...told, kind: "crash" });
+    if (isLasting) return;
     this.add({ kind: "restart", node, on: { atMs: untilMs } }, { ...told, kind: "restart", timeMs: untilMs });
   }
 
-  /** A process that dies may never send a call or an answer that it has begun. */
-  private loseWithCrash(sent: SentMessage): void {
-    const { from, to, nth, atMs, message } = sent;
-    if (message.type === "Call" || message.type === "Answer")
-      this.add({ kind: "drop", from, to, nth, withCrash: true }, tellOfMessage("lose", sent, atMs));
+  /** A process that dies may never send a call or an answer that it has begun. Returns whether this message is lost. */
+  private loseWithCrash(sighting: Sighting): boolean {
+    const { from, to, nth, atMs } = sighting;
+    const dying = this.dying.get(from);
+    if (dying?.crash.atMs !== atMs) return false;
+    const { loses = [], lost } = dying.crash;
+    const place = dying.sent++;
+    if (!isBetweenServices(sighting.link) || (loses !== "all" && !loses.includes(place))) return false;
+    lost.push(sighting);
+    this.add({ kind: "drop", from, to, nth, withCrash: true }, tellOfMessage("lose", sighting, atMs));
+    return true;
   }
 
   private add(fault: Fault, told: SceneFault): void {
     this.faults.push(fault);
     this.sceneFaults.push(told);
-    this.calmMs = Math.max(this.calmMs, told.untilMs);
+    this.calmMs = Math.max(this.calmMs, told.untilMs === Infinity ? told.timeMs : told.untilMs);
   }
 }
 

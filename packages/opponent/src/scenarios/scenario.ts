@@ -5,6 +5,10 @@ export const FAULT_KINDS = ["lose", "delay", "pause", "crash"] as const satisfie
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
+/** How long a fault of this kind can last. A loss, and a crash without a restart, have no length. */
+export const findLongestMs = (limits: Limits, kind: FaultKind): number =>
+  kind === "lose" ? 0 : (limits[kind]!.upToMs ?? 0);
+
 /** The numbers from [0, 1) that decide what `any` returns. 0 gives the simplest value. */
 export type Picks = readonly number[];
 
@@ -26,8 +30,8 @@ export type Blow = {
   readonly kind: FaultKind;
   readonly node?: string;
   readonly ms: number;
-  /** The messages that a crash takes along: the one that is sent, or also the others of that moment. */
-  readonly loses?: "call" | "all";
+  /** The messages that a crash takes along, among those that its node sends at that moment. They count from 0, beginning with this one. */
+  readonly loses?: readonly number[] | "all";
 };
 
 /**
@@ -44,6 +48,8 @@ export type Storm = Omit<Blow, "ms"> & {
   readonly link?: string | undefined;
   /** The number of the customer with whom it begins. */
   readonly after: number;
+  /** The time before which it spares all messages. */
+  readonly fromMs?: number;
   /** The number of fitting messages that it spares at first. */
   readonly skip: number;
   readonly share: number;
@@ -64,4 +70,6 @@ export type Scenario = {
   /** The number of the customer whose request arrives just before midnight. */
   readonly midnight: number | null;
   readonly choiceSeed: number;
+  /** How far each node's clock is ahead. A node whose clock is right has no entry. */
+  readonly clockOffsetsMs: Readonly<Record<string, number>>;
 };

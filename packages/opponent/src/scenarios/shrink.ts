@@ -3,7 +3,7 @@ import { minimize } from "@lightcone/checkers/findings";
 import type { Meter } from "@lightcone/simulation";
 import { createPlainScenario, nameInOrder } from "./customers.ts";
 import { measureUsualLimit, type Played, playScenario } from "./play.ts";
-import type { Customer, Scenario } from "./scenario.ts";
+import type { Customer, Scenario, Strike } from "./scenario.ts";
 import { MOST_INDIVIDUALS, type Scene } from "./stage.ts";
 
 /** The limit of the work, in events: this many runs of the original size, but within these bounds. */
@@ -54,6 +54,7 @@ class Shrinker {
       minimize(this.best.strikes, (strikes) => this.attempt({ strikes, addressedBy: "call" }));
       if (this.best.strikes.length > 0) this.removeCustomers("place");
       this.simplifyFacts();
+      this.simplifyClocks();
       this.gatherCrowd();
       if (this.best.customers.length + this.best.strikes.length <= MOST_ROUNDED) this.roundTimes();
     }
@@ -65,7 +66,8 @@ class Shrinker {
   private attempt(changes: Partial<Scenario>): boolean {
     const candidate = { ...this.best, ...changes };
     const key = JSON.stringify(candidate);
-    if (this.left <= 0 || candidate.customers.length === 0 || this.tried.has(key)) return false;
+    const lacksCustomer = candidate.customers.length === 0 && this.scene.mostCustomers > 0;
+    if (this.left <= 0 || lacksCustomer || this.tried.has(key)) return false;
     this.tried.add(key);
     const options = { shortTail: SHORT_TAIL, isHasty: this.isLong };
     const { failures, cost, scenario } = playScenario(this.scene, candidate, this.meter, options);
@@ -81,7 +83,8 @@ class Shrinker {
     const all = this.best.customers;
     minimize(all, (kept) => this.attempt({ customers: keepTimes(all, kept), addressedBy }));
     const [first, ...others] = this.best.customers;
-    if (first!.gapMs > 0) this.attempt({ customers: [{ ...first!, gapMs: 0 }, ...others], addressedBy });
+    if (first && first.gapMs > 0)
+      this.attempt({ customers: [{ ...first, gapMs: 0 }, ...others], addressedBy });
   }
 
   private simplifySetting(): void {
@@ -103,16 +106,31 @@ class Shrinker {
       );
   }
 
-  /** This only takes irrelevant facts out of a short story, so it must not change the cause. */
+  private simplifyClocks(): void {
+    for (const [node, offsetMs] of Object.entries(this.best.clockOffsetsMs)) {
+      const { [node]: _offsetMs, ...others } = this.best.clockOffsetsMs;
+      listRounderTimes(Math.abs(offsetMs)).some((ms) =>
+        this.attempt({ clockOffsetsMs: ms === 0 ? others : { ...others, [node]: Math.sign(offsetMs) * ms } }),
+      );
+    }
+  }
+
+  /** This only takes irrelevant or extreme values out of a short story, so it must not change the cause. */
   private resetSinglePicks(): void {
     if (this.best.customers.length > MOST_INDIVIDUALS) return;
     this.keepsReason = true;
+    if (this.scene.state)
+      for (const [pick, value] of this.best.picks.entries())
+        listSimplerPicks(value).some((simpler) =>
+          this.attempt({ picks: this.best.picks.with(pick, simpler) }),
+        );
     for (const [place, { picks }] of this.best.customers.entries())
-      for (const pick of picks.keys())
-        if (picks[pick]! > 0)
+      for (const [pick, value] of picks.entries())
+        listSimplerPicks(value).some((simpler) =>
           this.changeCustomers((customer, turn) =>
-            turn === place ? { ...customer, picks: customer.picks.with(pick, 0) } : customer,
-          );
+            turn === place ? { ...customer, picks: customer.picks.with(pick, simpler) } : customer,
+          ),
+        );
   }
 
   /** One wave at an even pace is told in one sentence. */
@@ -131,9 +149,8 @@ class Shrinker {
         this.changeCustomers((customer, turn) => (turn === place ? { ...customer, gapMs: ms } : customer)),
       );
     for (const [place, strike] of this.best.strikes.entries()) {
-      const { loses, ...withoutLoss } = strike;
       const shorter = listRounderTimes(strike.ms).filter((ms) => ms > 0);
-      const simpler = [...(loses ? [withoutLoss] : []), ...shorter.map((ms) => ({ ...strike, ms }))];
+      const simpler = [...listSmallerLosses(strike), ...shorter.map((ms) => ({ ...strike, ms }))];
       const { strikes } = this.best;
       if (place < strikes.length) simpler.some((one) => this.attempt({ strikes: strikes.with(place, one) }));
     }
@@ -157,6 +174,16 @@ function keepTimes(all: readonly Customer[], kept: readonly Customer[]): Custome
   }
   return customers;
 }
+
+/** The same crash with fewer lost messages. */
+function listSmallerLosses({ loses, ...strike }: Strike): Strike[] {
+  if (loses === undefined) return [];
+  const smaller = loses === "all" ? [[0]] : loses.map((_, place) => loses.toSpliced(place, 1));
+  return [strike, ...smaller.filter(({ length }) => length > 0).map((some) => ({ ...strike, loses: some }))];
+}
+
+/** The simplest come first. */
+const listSimplerPicks = (pick: number): number[] => (pick === 0 ? [] : [0, pick / 4, pick / 2]);
 
 const ROUND_TIMES = [0, 10, 100, 1_000, 10_000, 60_000, 600_000];
 

@@ -24,6 +24,8 @@ import type { Customer, Picks, Scenario } from "./scenario.ts";
 /** A run of `simulateServices` whose picture has scenarios. */
 export type Scene = Scenarios & {
   readonly run: Run;
+  /** 0 if the scenarios have no `request`. */
+  readonly mostCustomers: number;
   readonly patienceMs: number;
   readonly latencyMs: readonly [least: number, most: number];
   readonly longestGapMs: number;
@@ -55,13 +57,14 @@ export function readScene(run: Run): Scene | undefined {
   if (scenarios === undefined) return undefined;
   const { latency } = run.options.model.links;
   const usualMs = latency?.kind === "constant" ? latency.ms : 0;
-  const { latencyMs = [usualMs, usualMs], longestGapMs = USUAL_GAP_MS } = scenarios.limits;
-  return { ...scenarios, run, patienceMs: surroundingsOf(run.protocol).patienceMs!, latencyMs, longestGapMs };
+  const { latencyMs = [usualMs, usualMs], longestGapMs = USUAL_GAP_MS, customers = 0 } = scenarios.limits;
+  const patienceMs = surroundingsOf(run.protocol).patienceMs!;
+  return { ...scenarios, run, mostCustomers: customers, patienceMs, latencyMs, longestGapMs };
 }
 
 export function stageScenario(scene: Scene, scenario: Scenario): Staged {
   const { protocol, options } = scene.run;
-  const { customers, latencyMs, latencySeed, choiceSeed, midnight } = scenario;
+  const { customers, latencyMs, latencySeed, choiceSeed, midnight, clockOffsetsMs } = scenario;
   const requests = listRequests(scene, customers);
   const states = drawStates(scene, scenario.picks);
   const surroundings = surroundingsOf(protocol);
@@ -75,6 +78,7 @@ export function stageScenario(scene: Scene, scenario: Scenario): Staged {
     protocol: withSurroundings(protocol, {
       ...surroundings,
       states,
+      clockOffsetsMs,
       epochMs: surroundings.epochMs + clockMs,
     }),
     options: {
@@ -107,7 +111,7 @@ export function listRequests(scene: Scene, customers: readonly Customer[]): Scri
   for (const { id, gapMs, picks } of customers) {
     atMs += Math.min(gapMs, scene.longestGapMs);
     earlier.push({
-      ...readRequest(scene.request({ id, atMs, any: createAny(picks), earlier }), scene),
+      ...readRequest(scene.request!({ id, atMs, any: createAny(picks), earlier }), scene),
       atMs,
     });
   }

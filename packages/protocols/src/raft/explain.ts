@@ -39,7 +39,8 @@ export const explain: NonNullable<Properties<State>["explain"]> = {
     )!;
     const both = `${rival.node} and ${node} are both elected leader of term ${state.term}`;
     const voters = state.votes.filter((voter) => rival.state.votes.includes(voter));
-    return voters.length > 0 ? `${both}, because ${voters.join(" and ")} voted for both.` : `${both}.`;
+    if (voters.length === 0) return `${both}.`;
+    return { says: `${both}, because ${voters.join(" and ")} voted for both.`, node: voters[0] };
   },
   [leaderAppendOnly]: (_, { node, state }) =>
     `${node} loses an entry of its own log in term ${state.term}, although it was elected to lead that term.`,

@@ -34,6 +34,8 @@ export type CompileOptions = {
   readonly siteOf: (line: number, column: number) => string | null;
   /** Whether several nodes use the same instance of this code, so that they could share its variables. */
   readonly isShared: boolean;
+  /** Whether this is the answer to an exercise. A run then notes which of its lines lead to a `fetch`. */
+  readonly isAnswer?: boolean;
   /** Replaces single tokens of the code, without parsing it again. `changes` does not list them. */
   readonly rewrite?: (program: Node) => Slices;
 };
@@ -61,7 +63,7 @@ const marked = /^(?:fetch|setTimeout|setInterval)$/;
 const bundledTimer = /(?:\.setTimeout|\.setInterval|\bsetImmediate)\)?$/;
 
 /** `code` is the body of a function. Throws a `SyntaxError` if it is none. */
-export function compile(code: string, { siteOf, isShared, rewrite }: CompileOptions): Compiled {
+export function compile(code: string, { siteOf, isShared, isAnswer, rewrite }: CompileOptions): Compiled {
   const options = { ecmaVersion: "latest", allowReturnOutsideFunction: true, preserveParens: true } as const;
   const program = parse(code, options) as unknown as Node;
   const rewritten = rewrite?.(program) ?? code;
@@ -74,6 +76,8 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
     owner: edits.insert(0, ""),
   };
   const functionNames = new Map<Node, string>();
+  /** The end of the latest async function that the visit has entered. */
+  let asyncEnd = 0;
   const site = (node: Node) => {
     const { line, column } = positionOf(node.start);
     return JSON.stringify(siteOf(line, column));
@@ -179,6 +183,7 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
   }
 
   function visitFunction(node: Node, outer: Scope | null, isMember = false): void {
+    if (isAsync(node)) asyncEnd = Math.max(asyncEnd, node.end);
     const parameters = node["params"] as Node[];
     const body = child(node, "body");
     if (isAsync(node) && !isMember)
@@ -251,8 +256,21 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
     else if (isShared && scope !== null && changing.test(method))
       visitChanged(callee, "changeCollection", scope);
     else visit(callee, scope);
-    for (const argument of node["arguments"] as Node[]) visit(argument, scope);
+    // Only an async function takes its mark back, so that of another one would outlast it, and blame it for later calls.
+    if (isAnswer && (node.start < asyncEnd || nameOf(callee) === "fetch")) visitMarkedArguments(node, scope);
+    else for (const argument of node["arguments"] as Node[]) visit(argument, scope);
     if (!isShared && bundledTimer.test(code.slice(callee.start, callee.end))) markAfterArguments(node);
+  }
+
+  /** Notes the line of a call in the answer after its arguments, which may be calls on other lines. */
+  function visitMarkedArguments(call: Node, scope: Scope | null): void {
+    const all = call["arguments"] as Node[];
+    const last = all.at(-1);
+    const after = `,${positionOf(call.start).line})`;
+    for (const argument of all.slice(0, -1)) visit(argument, scope);
+    if (last === undefined) edits.insert(call.end - 1, `...${helperName}.callAt([]${after}`);
+    else if (last.type === "SpreadElement") visit(last, scope);
+    else wrap(last, `${helperName}.callAt(`, after, () => visit(last, scope));
   }
 
   /** Notes the line of a call with an empty spread, which changes neither its `this` nor its arguments. */

@@ -131,10 +131,13 @@ function answer(process: Process, entries: readonly Entry[], request: Request, t
   const { pathname, search } = urlIn(request);
   const parts = partsOf(pathname);
   const fitting = entries.filter((entry) => fits(entry, parts));
-  if (fitting.length === 0) return unknownPath(percentDecoded(pathname), entries);
   const entryFor = (wanted: string) => fitting.find(({ method }) => method === wanted);
   const entry = entryFor(request.method) ?? (request.method === "HEAD" ? entryFor("GET") : undefined);
-  if (entry === undefined) return unknownMethod(percentDecoded(pathname), request.method, fitting);
+  if (entry === undefined) {
+    const path = percentDecoded(pathname);
+    process.run.noteMissingRoute();
+    return fitting.length === 0 ? unknownPath(path, entries) : unknownMethod(path, request.method, fitting);
+  }
   const params = Object.fromEntries(
     entry.parts.flatMap((part, place) => (isParameter(part) ? [[part.slice(1), parts[place]]] : [])),
   );

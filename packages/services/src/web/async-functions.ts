@@ -30,14 +30,19 @@ export function drive(
   listener: Listener,
   method: Method = "next",
   input?: unknown,
+  calledAt = process.answerLine,
 ): void {
+  const outer = process.answerLine;
   let result: Result;
+  process.answerLine = calledAt;
   try {
     result = generators[method].call(steps, input);
   } catch (error) {
     if (!process.throwSites.has(error))
       process.throwSites.set(error, { site: process.site, isAwaited: method === "throw" && input === error });
     return listener.onError(error);
+  } finally {
+    process.answerLine = outer;
   }
   if (result.done) return listener.onEnd(result.value);
   if (!process.isAwaiting) return listener.onYield!(result.value);
@@ -46,7 +51,7 @@ export function drive(
   return SimulatedPromise.watch(SimulatedPromise.resolve(result.value), (outcome, value) => {
     process.resumedAt ??= site;
     process.site = site ?? process.site;
-    drive(process, steps, listener, outcome === "fulfilled" ? "next" : "throw", value);
+    drive(process, steps, listener, outcome === "fulfilled" ? "next" : "throw", value, calledAt);
   });
 }
 

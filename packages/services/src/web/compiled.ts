@@ -89,6 +89,11 @@ export const compiled: object = {
     if (process !== null) process.site = site;
     return value;
   },
+  callAt<Value>(value: Value, line: number): Value {
+    const process = runningIfAny();
+    if (process !== null) process.answerLine = line;
+    return value;
+  },
   round(site: Site): void {
     const process = runningIfAny();
     process?.checkBacklog(site);

@@ -1,6 +1,7 @@
 /** A game in its page: its goal, its inputs, and the code that produced it. */
 import type { playerMessages } from "@lightcone/base";
-import { goalOf, type StoredGoal } from "@lightcone/diagrams/game";
+import { goalOf } from "@lightcone/games/rules";
+import type { StoredGoal } from "@lightcone/diagrams/game";
 import { hashText } from "@lightcone/cells/exercises";
 import { createInputCell, toInputId, parseInputId } from "@lightcone/cells/inputs";
 import type { CellSource } from "../result.ts";

@@ -1,6 +1,6 @@
 /** Decides what the page shows after an attack on the reader's edits: a play, or that there is none. It never praises. */
 import { inOneLanguage } from "@lightcone/base";
-import type { GameSearchResult } from "@lightcone/opponent/client";
+import type { GameSearchResult } from "@lightcone/games/client";
 import { isLesson } from "../session.ts";
 import type { Game } from "./game.ts";
 import type { Play, SearchResult } from "./play.ts";

@@ -2,10 +2,10 @@
 import { library } from "@lightcone/cells/library";
 import { executeChain } from "@lightcone/cells/runtime";
 import { faultCode, readExecution } from "@lightcone/diagrams/executions";
-import { editsOf, outcomeOf, resumed } from "@lightcone/diagrams/game";
+import { editsOf, outcomeOf, resumed } from "@lightcone/games/rules";
 import { focusedOn, stagingOf, storyOf, wordedIn, wordingFor } from "@lightcone/diagrams/scene";
 import { translationFor } from "@lightcone/mdx/catalog";
-import { describeMoves } from "@lightcone/opponent/client";
+import { describeMoves } from "@lightcone/games/client";
 import { beforeAll, describe, expect, test } from "vitest";
 import { openPlay } from "../../test/open-play.ts";
 import { sceneOf } from "./scene.ts";

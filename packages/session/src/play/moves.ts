@@ -1,13 +1,6 @@
 /** The moves that a play offers at its cursor. The bar and the menus list them, and `presses.ts` makes them. */
-import {
-  buttonsAt,
-  menuAt,
-  messageMenu,
-  type Offer,
-  pausesAt,
-  type Thing,
-  waitingIn,
-} from "@lightcone/diagrams/game";
+import { buttonsAt, menuAt, messageMenu, type Offer, pausesAt, waitingIn } from "@lightcone/games/rules";
+import type { Thing } from "@lightcone/diagrams/game";
 import { type Instant, panelAt } from "@lightcone/diagrams/scene";
 import type { Play } from "./play.ts";
 import { isPlayedByOpponent, panelAtCursor, type Scene, sceneOf } from "./scene.ts";

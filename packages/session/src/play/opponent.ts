@@ -1,6 +1,6 @@
 /** Runs the searches of a play, keeps their results only for the code that they are about, and saves a win. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { type GameSearchResult, isSameSetting, parseScript, searchGame } from "@lightcone/opponent/client";
+import { type GameSearchResult, isSameSetting, parseScript, searchGame } from "@lightcone/games/client";
 import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import { isLesson, runsCells } from "../session.ts";
 import { type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";

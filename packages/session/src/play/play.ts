@@ -3,7 +3,7 @@ import type { Translation } from "@lightcone/base";
 import type { RunFailure, ShownHistory } from "@lightcone/contract";
 import type { EventAddress, Fork, ForkEdit, Refusal, RunAddress } from "@lightcone/diagrams/executions";
 import type { Thing, Turn } from "@lightcone/diagrams/game";
-import type { FoundPlay } from "@lightcone/opponent/client";
+import type { FoundPlay } from "@lightcone/games/client";
 import type { Instant } from "@lightcone/diagrams/scene";
 import type { Cursor } from "./cursor.ts";
 import type { Purpose } from "./games.ts";
@@ -50,6 +50,8 @@ export type Picture = {
   readonly headline?: string | undefined;
   /** True if the check blames that event, and false if the run only stalls there. Otherwise it may just be the last one. */
   readonly isChosen?: boolean | undefined;
+  /** The name of the node that did wrong. */
+  readonly culprit?: string | undefined;
   /** The check's verdict on the history of this run. */
   readonly historyVerdict?: NonNullable<ShownHistory["verdict"]> | undefined;
   /** A check has already shrunk its run, and the sandbox cannot shrink a failure that only the page knows of. */

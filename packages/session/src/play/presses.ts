@@ -1,7 +1,7 @@
 /** What each press does to a play. A press that needs the sandbox leaves a request, which `requests.ts` completes. */
 import { inOneLanguage } from "@lightcone/base";
 import type { ForkEdit } from "@lightcone/diagrams/executions";
-import { keepsModel, type Offer, turnsAfter, waitingIn } from "@lightcone/diagrams/game";
+import { keepsModel, type Offer, turnsAfter, waitingIn } from "@lightcone/games/rules";
 import { afterButton, atStep, type Cursor, isPoster, restingAt } from "./cursor.ts";
 import { buttonsOf, instantOfStep, menuOf } from "./moves.ts";
 import type { Play, PlayedTurn, Press } from "./play.ts";

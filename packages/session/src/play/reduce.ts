@@ -1,7 +1,7 @@
 /** How a play changes. Pure: `reduce(play, action) -> play`. `player.ts` carries out the requests that it leaves. */
 import type { Answer } from "@lightcone/contract";
 import { forkIn, openedRunIn } from "@lightcone/diagrams/executions";
-import { goalOf } from "@lightcone/diagrams/game";
+import { goalOf } from "@lightcone/games/rules";
 import type { Instant } from "@lightcone/diagrams/scene";
 import { afterArrival, atEvent, atStep, type Cursor, restingAt } from "./cursor.ts";
 import type { CellStatus, Faults, Picture, Play, Press, View } from "./play.ts";

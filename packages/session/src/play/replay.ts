@@ -1,8 +1,9 @@
 /** Saves the reader's winning attack, and repeats it against their repair. */
 import { inOneLanguage } from "@lightcone/base";
 import type { ReplayQuestion } from "@lightcone/contract";
-import { goalOf, translatedName } from "@lightcone/diagrams/game";
-import { describeMoves, parseScript } from "@lightcone/opponent/client";
+import { goalOf } from "@lightcone/games/rules";
+import { translatedName } from "@lightcone/diagrams/game";
+import { describeMoves, parseScript } from "@lightcone/games/client";
 import { type Setting, applySolution } from "@lightcone/cells/input-values";
 import { valueOf } from "../inputs.ts";
 import { awardWin, type Game } from "./game.ts";

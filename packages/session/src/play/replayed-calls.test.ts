@@ -1,7 +1,7 @@
 /** An attack on services, repeated against code that makes other calls. */
 import { library } from "@lightcone/cells/library";
 import { readExecution } from "@lightcone/diagrams/executions";
-import { messageMenu, startOf } from "@lightcone/diagrams/game";
+import { messageMenu, startOf } from "@lightcone/games/rules";
 import { stagingOf } from "@lightcone/diagrams/scene";
 import { executeChain } from "@lightcone/cells/runtime";
 import { beforeAll, expect, test } from "vitest";

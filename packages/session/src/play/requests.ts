@@ -6,7 +6,7 @@ import {
   type OpenedRun,
   type Refusal,
 } from "@lightcone/diagrams/executions";
-import { editsOf, keepsModel, objectionTo, resumed } from "@lightcone/diagrams/game";
+import { editsOf, keepsModel, objectionTo, resumed } from "@lightcone/games/rules";
 import type { Instant, Staging } from "@lightcone/diagrams/scene";
 import { atEvent, atStep, type Cursor, playingFrom, restingAt } from "./cursor.ts";
 import type { Changes, MoveRequest, OpenRequest, Play, PlayedTurn, PlayRefusal } from "./play.ts";

@@ -3,7 +3,7 @@ import { inOneLanguage, once } from "@lightcone/base";
 import type { Counterexample } from "@lightcone/contract";
 import { executionIn } from "@lightcone/contract/execution-in";
 import { indexIn } from "@lightcone/diagrams/executions";
-import { type Position, positionOf, resumed, startOf } from "@lightcone/diagrams/game";
+import { type Position, positionOf, resumed, startOf } from "@lightcone/games/rules";
 import {
   eventWords,
   focusedOn,
@@ -41,7 +41,7 @@ export type Scene = {
 const MAX_RUNS = 4;
 
 function readScene(
-  { data, caption, failingEvent, isChosen, headline = "", historyVerdict, translation }: Picture,
+  { data, caption, failingEvent, isChosen, culprit, headline = "", historyVerdict, translation }: Picture,
   part?: Part,
 ): Scene | null {
   const runs = Array.isArray(data) ? data.slice(0, MAX_RUNS) : [{ name: "", execution: data }];
@@ -59,7 +59,7 @@ function readScene(
     const staging =
       failing === null
         ? whole
-        : focusedOn({ event: failing, isChosen, headline, historyVerdict: verdict }, whole);
+        : focusedOn({ event: failing, isChosen, culprit, headline, historyVerdict: verdict }, whole);
     const story = storyOf(staging, { title: runs.length === 1 ? caption : null, focus: staging.focus });
     return { name: String(runs[panel].name), staging, story };
   });

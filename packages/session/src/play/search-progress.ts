@@ -1,5 +1,5 @@
 import { type gameMessages, inOneLanguage, type Translator } from "@lightcone/base";
-import type { SearchProgress } from "@lightcone/opponent/client";
+import type { SearchProgress } from "@lightcone/games/client";
 
 /** For example, "setting 2 of 3, 32 plays tried". */
 export const describeProgress = (

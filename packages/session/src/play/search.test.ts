@@ -1,6 +1,6 @@
 import { gameMessages, translator } from "@lightcone/base";
 import { readAnswer } from "@lightcone/contract/read";
-import { explainInconclusive, searchGame } from "@lightcone/opponent/client";
+import { explainInconclusive, searchGame } from "@lightcone/games/client";
 import { translationFor } from "@lightcone/mdx/catalog";
 import { applySolution, listSettings } from "@lightcone/cells/input-values";
 import { expect, test } from "vitest";

@@ -4,8 +4,8 @@ import { library } from "@lightcone/cells/library";
 import { readFinding } from "@lightcone/contract/read";
 import { readExecution } from "@lightcone/diagrams/executions";
 import { translatedFinding } from "@lightcone/diagrams/failure";
-import { messageMenu, startOf } from "@lightcone/diagrams/game";
-import { describeMoves } from "@lightcone/opponent/client";
+import { messageMenu, startOf } from "@lightcone/games/rules";
+import { describeMoves } from "@lightcone/games/client";
 import { momentAt, momentWords, stagingOf, storyOf, wordedIn, wordingFor } from "@lightcone/diagrams/scene";
 import { translationFor } from "@lightcone/mdx/catalog";
 import { executeChain } from "@lightcone/cells/runtime";
@@ -173,14 +173,14 @@ test("a recording of release 1.4.0 opens in English", () => {
 
 test("our sentences under a failed check follow the language", () => {
   const [finding] = outputOf("judgeScene(run)").findings.map(readFinding);
-  expect([finding.account.headline, finding.account.advice]).toMatchInlineSnapshot(`
+  expect([finding.account.headline, finding.account.clues]).toMatchInlineSnapshot(`
     [
       "The check “nichts bleibt” fails.",
       "The opponent's move: Lose “POST /bücher: 61 bytes” from laden to lager, at 20 ms. A request from Ines never gets an answer.",
     ]
   `);
   const { account, mark } = translatedFinding(finding, inLanguage("de"));
-  expect([account.headline, account.advice]).toMatchInlineSnapshot(`
+  expect([account.headline, account.clues]).toMatchInlineSnapshot(`
     [
       "Die Prüfung „nichts bleibt“ schlägt fehl.",
       "Der Zug des Gegners: „POST /bücher: 61 Byte“ von laden an lager verlieren, bei 20 ms. Eine Anfrage von Ines bekommt nie eine Antwort.",
@@ -195,9 +195,9 @@ const judgedWith = (options) => readFinding(outputOf(`judgeScene(run.drawn(${opt
 test("the author's sentence stays as it is, even if it reads like one of ours", () => {
   const own = "A request from Ines never gets an answer.";
   const finding = judgedWith(`{ checks: { ok: ({ lager }) => lager.rest === 0 || "${own}" } }`);
-  const { headline, advice } = translatedFinding(finding, inLanguage("de")).account;
+  const { headline, clues } = translatedFinding(finding, inLanguage("de")).account;
   expect(headline).toBe(own);
-  expect(advice).toContain("Eine Anfrage von Ines bekommt nie eine Antwort.");
+  expect(clues).toContain("Eine Anfrage von Ines bekommt nie eine Antwort.");
 });
 
 test("the name of a test case precedes our translated sentence", () => {
@@ -276,9 +276,9 @@ test("text from right to left is isolated when it is shown", () => {
   const t = inLanguage("he");
   expect(captionsOf(outputOf(`${hebrew}hebrew`), t)).toContain("\u2067דנה\u2069 reads “\u2067תודה!\u2069”.");
   const [finding] = outputOf(`${hebrew}judgeScene(hebrew)`).findings.map(readFinding);
-  const { headline, advice } = translatedFinding(finding, t).account;
+  const { headline, clues } = translatedFinding(finding, t).account;
   expect(headline).toBe("\u2067הבנק לא ענה!\u2069");
-  expect(advice).toContain("Lose “\u2066GET /\u2067ספרים\u2069\u2069” from shop to bank");
+  expect(clues).toContain("Lose “\u2066GET /\u2067ספרים\u2069\u2069” from shop to bank");
 });
 
 test("simultaneous calls that differ only in their size keep their own steps, which solutions count", () => {

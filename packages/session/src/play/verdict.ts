@@ -1,7 +1,7 @@
 /** What the page concludes from a search, and how it says that. All functions are pure. */
 import { inOneLanguage } from "@lightcone/base";
 import { duration } from "@lightcone/diagrams/executions";
-import { movesIn } from "@lightcone/diagrams/game";
+import { movesIn } from "@lightcone/contract/moves";
 import {
   countPlays,
   describeLimit,
@@ -13,7 +13,7 @@ import {
   isFinished,
   type RunLimit,
   type Survived,
-} from "@lightcone/opponent/client";
+} from "@lightcone/games/client";
 import type { Setting } from "@lightcone/cells/input-values";
 import { valueText } from "../inputs.ts";
 import type { Purpose } from "./games.ts";

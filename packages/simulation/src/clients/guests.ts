@@ -57,3 +57,6 @@ export function guestsOf(requests: readonly ScriptLine[], server: AnyProtocol, w
       scripted(lines, { patienceMs: guestPatienceMs }).client) as AnyProtocol,
   };
 }
+
+/** The client that sends the reader's requests. */
+export const guest = "Guest";

@@ -5,7 +5,7 @@ import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import type { Untyped } from "../values/untyped.ts";
 import type { Reply, Request } from "./client.ts";
-import { follow, isRedirect, type Route } from "./redirect.ts";
+import { chooseNode, follow, isRedirect, type Route } from "./redirect.ts";
 import { cleverClients, type Workload } from "./workload.ts";
 
 /** One request of a script. */
@@ -38,7 +38,11 @@ export type ScriptOptions = {
   readonly inTurn?: boolean;
 };
 
-export type Script = Required<ScriptOptions> & { readonly lines: readonly ScriptLine[] };
+export type Script = Required<ScriptOptions> & {
+  readonly lines: readonly ScriptLine[];
+  /** The nodes at which the clients retry. Default: all. */
+  readonly entries?: readonly NodeId[];
+};
 
 const { send, setTimer, cancelTimer, invoke, complete } = effects<Request | Reply, "next" | "patience">();
 
@@ -73,11 +77,22 @@ export function scripted(lines: readonly ScriptLine[], given: ScriptOptions = {}
     inTurn: "flag",
   });
   const { patienceMs = 1_000, retries = 0, inTurn = false } = options;
-  const script: Script = { lines, patienceMs, retries, inTurn };
+  return followScript({ lines, patienceMs, retries, inTurn });
+}
+
+/** The clients that follow a script. */
+export function followScript(script: Script): Workload {
   checkScript(script);
   const protocol = clientOf(script);
   scripts.set(protocol, script);
-  return cleverClients({ clients: [...new Set(lines.map(({ client }) => client))], protocol });
+  return cleverClients({ clients: [...new Set(script.lines.map(({ client }) => client))], protocol });
+}
+
+/** The same workload, whose clients choose only among these nodes. Clients with a protocol of their own stay as they are. */
+export function withEntries(workload: Workload, entries: readonly NodeId[]): Workload {
+  const script = scriptOf(workload);
+  if (!script) return { ...workload, entries };
+  return { ...workload, client: followScript({ ...script, entries }).client };
 }
 
 /** The requests without an answer. An id occurs once for each try, and a request that was redirected also has a route. */
@@ -88,7 +103,7 @@ const withoutRoute = (waiting: Waiting, id: string) =>
   waiting.filter((other) => typeof other === "string" || other.id !== id);
 const without = (waiting: Waiting, id: string) => withoutRoute(waiting, id).filter((other) => other !== id);
 
-function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
+function clientOf({ lines, patienceMs, retries, inTurn, entries }: Script): AnyProtocol {
   // With `inTurn`, each client numbers its own requests, as in `closedLoop`. Otherwise the script's lines are numbered.
   const turns = new Map<NodeId, number>();
   const ids = lines.map(({ client }, place) => {
@@ -103,7 +118,7 @@ function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
   ];
 
   const nodeFor = (id: string, tries: number, cluster: readonly NodeId[]) =>
-    cluster[(cluster.indexOf(lineOf.get(id)!.at) + tries) % cluster.length]!;
+    chooseNode(lineOf.get(id)!.at, tries, cluster, entries);
 
   return defineProtocol<Waiting, Request | Reply, "next" | "patience">({
     name: "client",

@@ -1,4 +1,5 @@
 import { checkDelay, type Delay, delayRules, microseconds } from "../protocol/delay.ts";
+import type { Outcome } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions, eachItem } from "../values/options.ts";
@@ -48,12 +49,29 @@ export type Workload = {
   readonly rests?: readonly Rest[];
   /** From this time on, the built-in clients only finish their operations. @internal */
   readonly stopMs?: number;
+  /** The nodes among which the built-in clients choose. Default: all. @internal */
+  readonly entries?: readonly NodeId[];
+  /** Lets the built-in clients come back to some operations. @internal */
+  readonly repeats?: Repeats;
 };
+
+/**
+ * A client leaves an unfinished operation open, and begins its next one. From `fromMs` on, it sends the unfinished ones again,
+ * one at a time and with their ids, until they are finished.
+ */
+export type Repeats = {
+  readonly fromMs: number;
+  readonly isUnfinished: (operation: unknown, ending: Ending, isRetry: boolean) => boolean;
+};
+
+/** How an operation would end. Only the refusal of an async service has a `status`. */
+export type Ending = { readonly outcome: Outcome; readonly result: unknown; readonly status?: number };
 
 export type Rest = { readonly fromMs: number; readonly toMs: number };
 
-/** The time at which a client's timer fires, in microseconds. */
-export function deferPastRests(dueAt: number, workload: Workload | null): number {
+/** The time at which a client's timer fires, in microseconds. Repeats have growing pauses of their own, so they ignore the rests. */
+export function deferClientTimer(timer: string, dueAt: number, workload: Workload | null): number {
+  if (timer === "repeat" && workload?.repeats) return Math.max(dueAt, microseconds(workload.repeats.fromMs));
   const rest = workload?.rests?.find(({ toMs }) => dueAt < microseconds(toMs));
   return rest && dueAt >= microseconds(rest.fromMs) ? microseconds(rest.toMs) : dueAt;
 }
@@ -160,6 +178,8 @@ export function checkWorkload(workload: Workload, nodes: readonly NodeId[]): voi
     "guests",
     "rests",
     "stopMs",
+    "entries",
+    "repeats",
   ]);
   const { clients, operations, mix, loop, timeoutMs, retries, at, client } = workload;
   if (!Array.isArray(clients)) requireNumber(clients, "The workload's clients", 1);

@@ -1,7 +1,7 @@
 import { draw, stream } from "../chance/random.ts";
-import { deferPastRests, isPastStop } from "../clients/workload.ts";
+import { deferClientTimer, type Ending, isPastStop } from "../clients/workload.ts";
 import { sampleDelay } from "../protocol/delay.ts";
-import type { Effect, Outcome } from "../protocol/effects.ts";
+import type { Effect } from "../protocol/effects.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { none } from "../trace/trace.ts";
 import { Mistake } from "../values/mistake.ts";
@@ -69,9 +69,13 @@ function perform(
       return;
     }
     case "reply":
-      return reply(world, entity, effect.id, "ok", effect.result, event, at, handler);
-    case "refuse":
-      return reply(world, entity, effect.id, "fail", effect.error, event, at, handler);
+      return reply(world, entity, effect.id, { outcome: "ok", result: effect.result }, event, at, handler);
+    case "refuse": {
+      // Messages are part of a run's fingerprint, so only the clients that need the status get it.
+      const status = world.options.workload?.repeats && effect.status;
+      const ending = { outcome: "fail", result: effect.error, ...(status && { status }) } as const;
+      return reply(world, entity, effect.id, ending, event, at, handler);
+    }
     case "invoke":
       world.operations.set(effect.id, { client: entity.place, operation: effect.operation });
       return addToHistory(world, entity, "invoke", effect.id, null);
@@ -105,7 +109,7 @@ function setTimer(
   const onNodeClock = sampleDelay(delay, draw(timer.delays, timer.inForce));
   const wantedAt = at + entity.clock.trueDuration(onNodeClock);
   if (!entity.isClient) world.options.interceptor?.onTimer(onNodeClock / 1_000, wantedAt / 1_000);
-  const dueAt = entity.isClient ? deferPastRests(wantedAt, world.options.workload) : wantedAt;
+  const dueAt = entity.isClient ? deferClientTimer(name, wantedAt, world.options.workload) : wantedAt;
   if (entity.isClient && isPastStop(name, dueAt, world.options.workload)) return;
   timer.record =
     world.trace?.timers.add(key === "" ? name : `${name} ${key}`, timer.inForce, event, dueAt) ?? none;
@@ -149,8 +153,7 @@ function reply(
   world: World,
   entity: Entity,
   id: string,
-  outcome: Outcome,
-  result: unknown,
+  ending: Ending,
   event: number,
   at: number,
   handler: string,
@@ -162,7 +165,7 @@ function reply(
     throw new Mistake(
       `${handler} replied to the request "${id}", which no client made: use the id of a request that the node received.`,
     );
-  send(world, entity, request.client, { type: "Reply", id, outcome, result }, event, at);
+  send(world, entity, request.client, { type: "Reply", id, ...ending }, event, at);
 }
 
 function addToHistory(

@@ -15,7 +15,13 @@ export type Effect<Message = unknown, Timer extends string = string> =
     }
   | { readonly type: "sync" }
   | { readonly type: "reply"; readonly id: string; readonly result: unknown }
-  | { readonly type: "refuse"; readonly id: string; readonly error: unknown }
+  | {
+      readonly type: "refuse";
+      readonly id: string;
+      readonly error: unknown;
+      /** The status of an async service. @internal */
+      readonly status?: number;
+    }
   | { readonly type: "invoke"; readonly id: string; readonly operation: unknown }
   | { readonly type: "complete"; readonly id: string; readonly outcome: Outcome; readonly result: unknown };
 

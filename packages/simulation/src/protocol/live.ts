@@ -14,6 +14,10 @@ export type Surroundings = {
   readonly tables?: readonly NodeId[];
   /** Fields that replace those of the first states of tables, by node. */
   readonly states?: Readonly<Record<string, object>>;
+  /** How far the clocks that the programs read are ahead, by node. */
+  readonly clockOffsetsMs?: Readonly<Record<NodeId, number>>;
+  /** Whether a node takes the operations of clients. The others redirect them. */
+  readonly isEntry?: (node: NodeId) => boolean;
   /** Whether a service is a loaded module, which is written for real servers. */
   readonly isLoaded?: boolean;
   /** Whether the `fetch` of loaded modules waits for an answer forever, unlike Node's. */

@@ -48,8 +48,15 @@ export type Properties<State> = {
   /**
    * For a property's name, the sentence that a failed check shows about its violation. The function gets the nodes and the
    * event of that moment. If it returns undefined or throws, the check quotes the name. It changes no run and no verdict.
+   * With `{ says, node }`, the picture also marks the node that did wrong.
    */
   readonly explain?: Readonly<
-    Record<string, (nodes: readonly NodeView<State>[], event: SceneEvent<State>) => string | undefined>
+    Record<
+      string,
+      (
+        nodes: readonly NodeView<State>[],
+        event: SceneEvent<State>,
+      ) => string | { readonly says: string; readonly node?: string | undefined } | undefined
+    >
   >;
 };

@@ -47,12 +47,19 @@ export function timerDeedOf(execution: Execution, event: number): string | null 
 export function isIdleTimer(execution: Execution, event: number): boolean {
   const { kind, before, after } = execution.events[event]!;
   if (kind !== "timer" || resumedAtIn(execution.states[after]) !== null) return false;
+  if (Object(execution.states[after])._said !== undefined) return false;
   const { sent, timers } = linksOf(execution);
-  const earlier = { ...(execution.states[before!] as object), resumedAt: null };
   return (
     sent[event]!.length + timers[event]!.length === 0 &&
-    canonicalText(earlier) === canonicalText(execution.states[after])
+    canonicalText(withoutStepFacts(execution.states[before!])) ===
+      canonicalText(withoutStepFacts(execution.states[after]))
   );
+}
+
+/** These fields of a service's state describe only its latest event, so even an idle one changes them. */
+function withoutStepFacts(state: unknown): object {
+  const { resumedAt: _place, _said, _isRepeat, ...lasting } = state as Record<string, unknown>;
+  return lasting;
 }
 
 /** Where the code went on, and what it reported. */

@@ -67,6 +67,10 @@ export class Trace {
   readonly errorResponses: ErrorResponse[] = [];
   /** The calls of loaded modules that have not ended, each with the event that made it. @internal */
   readonly openCalls = new Set<OpenCall & { readonly event: number }>();
+  /** The calls that an exercise's answer has made, each with its event and its line. @internal */
+  readonly answerCalls: { readonly event: number; readonly line: number; readonly request: string }[] = [];
+  /** The events in which a table of routes refuses a request that fits none of them. @internal */
+  readonly missingRoutes = new Set<number>();
   /** How many random numbers the code of the nodes has drawn. `choiceSeed` changes them all, and can load some. @internal */
   readonly draws = { plain: 0, loadable: 0 };
   private readonly nodes: number;

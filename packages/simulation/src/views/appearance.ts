@@ -58,8 +58,15 @@ export type Appearance = {
   readonly warnings?: readonly RunWarning[];
 };
 
-/** Code that runs, but hardly does what its author meant. `key` is the name in the code that it is about. */
-export type RunWarning = { readonly message: string; readonly hint: string; readonly key?: string };
+/** Code that runs, but hardly does what its author meant. */
+export type RunWarning = {
+  readonly message: string;
+  readonly hint: string;
+  /** The name in the code that it is about. */
+  readonly key?: string;
+  /** The kind of request, such as "POST /pay", for which a service has thrown a Response. */
+  readonly operation?: string;
+};
 
 const namedPart: Shape<NamedPart> = (value, where) =>
   Array.isArray(value) && typeof value[0] === "string"
@@ -94,7 +101,9 @@ export const readAppearance = record<Appearance>({
   plays: orAbsent(flag),
   mistakes: orAbsent(listOf(text)),
   failedOptions: orAbsent(listOf(text)),
-  warnings: orAbsent(listOf(record<RunWarning>({ message: text, hint: text, key: orAbsent(text) }))),
+  warnings: orAbsent(
+    listOf(record<RunWarning>({ message: text, hint: text, key: orAbsent(text), operation: orAbsent(text) })),
+  ),
 });
 
 /** Whether data is an appearance that refers only to its own parts and to this number of events. */

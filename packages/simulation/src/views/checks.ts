@@ -42,6 +42,8 @@ export type CheckFailure = {
   readonly says: string;
   readonly reason?: string;
   readonly advice?: string;
+  /** The node that did wrong. */
+  readonly node?: string;
   /** Whether the check has thrown, or has returned something that is not a result. */
   readonly isMistake?: boolean;
   /** The last sentence of `says`, if it is ours, which a page translates. @internal */
@@ -83,6 +85,7 @@ export const readCheckResult = record<CheckResult>({
       says: text,
       reason: orAbsent(text),
       advice: orAbsent(text),
+      node: orAbsent(text),
       isMistake: orAbsent(flag),
       phrased: orAbsent(readPhrased),
     }),
@@ -170,13 +173,18 @@ const ownFailure = (says: string, phrase: Phrased["phrase"]): CheckFailure => ({
 type Reported = {
   readonly says: string;
   readonly reason?: unknown;
-  readonly told?: { readonly headline?: unknown; readonly advice?: unknown };
+  readonly told?: { readonly headline?: unknown; readonly advice?: unknown; readonly node?: unknown };
 };
 
-const reportedFailure = ({ says, reason, told: { headline, advice } = {} }: Reported): CheckFailure => ({
+const reportedFailure = ({
+  says,
+  reason,
+  told: { headline, advice, node } = {},
+}: Reported): CheckFailure => ({
   says: typeof headline === "string" ? headline : says,
   ...(typeof reason === "string" && { reason }),
   ...(typeof advice === "string" && { advice }),
+  ...(typeof node === "string" && { node }),
 });
 
 function kindOf(outcome: unknown): string {

@@ -136,6 +136,9 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
    * - A fault holds up one customer while others race past.
    * - Ids are long, out of order, or differ only in case or punctuation. Some scenarios cross midnight, or have extreme random numbers.
    * - Customers come after the last fault, to test recovery.
+   * - Further faults and customers follow a restart or a timeout, and customers come just before a timer fires.
+   * - One request meets each short list of faults, at once and after a long rest. A crash loses any part of what its node is sending.
+   * - If three or more services get the same call, each request reaches only a bare majority of them, or fewer.
    *
    * A scenario is judged once every customer has a result and the last fault is over. A failure counts only if it lasts until nothing more
    * happens, or until the pending timers have fired and for 3,000 further events plus 60 per customer. If faults still last or customers are

@@ -2,6 +2,7 @@
 import { surroundingsOf } from "../protocol/live.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 import type { Run } from "../runs/run.ts";
+import { isRecord } from "../values/is-record.ts";
 import { Mistake } from "../values/mistake.ts";
 import { aFunction, check, listOf, orAbsent, record, refuse, type Shape, text } from "../values/shape.ts";
 import type { Untyped } from "../values/untyped.ts";
@@ -43,15 +44,14 @@ type MessageLimits = {
 
 type NodeLimits = {
   readonly nodes: readonly NodeId[];
-  readonly upToMs: number;
   /** The most such faults in one scenario. */
   readonly times?: number;
 };
 
 /** The conditions that a repair must withstand. A kind of fault happens only if it is named here. */
 export type Limits = {
-  /** The most customers in one scenario. Each sends one request. */
-  readonly customers: number;
+  /** The most customers in one scenario. Each sends one request. Give it if, and only if, the scenarios have a `request`. */
+  readonly customers?: number;
   /** The longest time between two customers. Default: two hours. */
   readonly longestGapMs?: number;
   /** The shortest and the longest time that a message takes. Default: the scene's `latencyMs`. */
@@ -60,9 +60,11 @@ export type Limits = {
   /** `upToMs` says how late a message can be. */
   readonly delay?: MessageLimits & { readonly upToMs: number };
   /** A paused node does nothing for up to `upToMs`, and its messages wait. */
-  readonly pause?: NodeLimits;
-  /** A crashed node restarts within `upToMs`. Its latest calls and answers may get lost. */
-  readonly crash?: NodeLimits;
+  readonly pause?: NodeLimits & { readonly upToMs: number };
+  /** A crashed node restarts within `upToMs`, or never if that is left out. Any of its latest calls and answers may get lost. */
+  readonly crash?: NodeLimits & { readonly upToMs?: number };
+  /** On each node, `Date` and `performance.now` are ahead or behind by a constant time of up to `offByMs`. */
+  readonly clocks?: { readonly offByMs: number };
   /** The most faults of all kinds in one scenario. */
   readonly faults?: number;
   /** The longest time of all delays, pauses and crashes of one scenario together. */
@@ -72,10 +74,15 @@ export type Limits = {
 };
 
 export type Scenarios = {
-  /** The request of one more customer. */
-  request(customer: Customer): GeneratedRequest;
+  /** The request of one more customer. Without it, no customers come, and the services act on their own from their `start`. */
+  request?(customer: Customer): GeneratedRequest;
   /** Fields that replace those of the first `state` of tables, by the names of the services. */
   state?(choices: { readonly any: Any }): Readonly<Record<NodeId, object>>;
+  /**
+   * Sentences for the story of a failure, by the names of facts and of fields of states. Each function gets an unusual
+   * value, and the customer or the service that has it. If it returns no text, the story leaves the value out.
+   */
+  readonly words?: Readonly<Record<string, (value: Untyped, owner: string) => string | false | undefined>>;
   readonly limits: Limits;
 };
 
@@ -103,24 +110,36 @@ const nodes: Shape<readonly NodeId[]> = (value, where) => {
 };
 
 const ofMessages = { between: checkBetween, perCall: times, times };
-const ofNodes = orAbsent(record<NodeLimits>({ nodes, upToMs: duration, times }));
 
 const readLimits = record<Limits>({
-  customers: upTo(MOST_CUSTOMERS),
+  customers: orAbsent(upTo(MOST_CUSTOMERS)),
   longestGapMs: orAbsent(duration),
   latencyMs: orAbsent(range),
   lose: orAbsent(record<MessageLimits>(ofMessages)),
   delay: orAbsent(record<NonNullable<Limits["delay"]>>({ ...ofMessages, upToMs: duration })),
-  pause: ofNodes,
-  crash: ofNodes,
+  pause: orAbsent(record<NonNullable<Limits["pause"]>>({ nodes, upToMs: duration, times })),
+  crash: orAbsent(record<NonNullable<Limits["crash"]>>({ nodes, upToMs: orAbsent(duration), times })),
+  clocks: orAbsent(record<NonNullable<Limits["clocks"]>>({ offByMs: duration })),
   faults: times,
   totalMs: orAbsent(duration),
   notes: orAbsent(listOf(text)),
 });
 
+const readWords: Shape<NonNullable<Scenarios["words"]>> = (value, where) => {
+  if (!isRecord(value))
+    return refuse(
+      value,
+      where,
+      "functions by the names of facts, as in { kg: (kg) => `It weighs ${kg} kg.` }",
+    );
+  for (const [name, word] of Object.entries(value)) aFunction(word, `${where}.${name}`);
+  return value as NonNullable<Scenarios["words"]>;
+};
+
 export const readScenarios = record<Scenarios>({
-  request: aFunction,
+  request: orAbsent(aFunction),
   state: orAbsent(aFunction),
+  words: orAbsent(readWords),
   limits: readLimits,
 });
 
@@ -133,7 +152,20 @@ export function checkScenarios(
     throw new Mistake("Only a run of simulateServices can have scenarios. For another run, write cases.");
   if (checks === undefined)
     throw new Mistake("The scene has scenarios, but no checks to judge them by: add checks.");
+  checkCustomers(scenarios!);
   checkLimits(scenarios!.limits, run.nodes);
+}
+
+function checkCustomers({ request, limits }: Scenarios): void {
+  if (request !== undefined && limits.customers === undefined)
+    throw new Mistake(
+      "scenarios has a request, but scenarios.limits.customers is missing: give the most customers in one scenario, such as 10.",
+    );
+  const needless = (["customers", "longestGapMs"] as const).find((name) => limits[name] !== undefined);
+  if (request === undefined && needless !== undefined)
+    throw new Mistake(
+      `scenarios.limits has ${needless}, but no customer can come without scenarios.request: add that function, or remove ${needless}.`,
+    );
 }
 
 function checkLimits({ lose, delay, pause, crash }: Limits, services: readonly NodeId[]): void {

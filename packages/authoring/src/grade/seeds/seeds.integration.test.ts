@@ -57,7 +57,8 @@ test("a table of the public inputs earns nothing", async () => {
     [`${exercise}/test.ts`]: `import { judge, overInputs } from "lightcone/checkers/judge";
 judge({ all: () => overInputs(patienceFor, (pick) => { const ms = pick.integer(1, 1e6); return { args: [ms], expected: 2.5 * ms }; }) });`,
     "class/Tailor/receipt.json": receiptWith([
-      patience(`([${inputs}].includes(delayMs) ? 2.5 * delayMs : 0)`),
+      // As numbers in the code, the inputs would be aimed at, and the public test would already refute it.
+      patience(`("${inputs}".split(",").includes(String(delayMs)) ? 2.5 * delayMs : 0)`),
     ]),
   });
   await grade("--out", "rows.csv");

@@ -17,13 +17,29 @@ export function rankReasons(signature: string): readonly string[] {
   return listReasons(signature).toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** The feedback on an answer: that for the first of its reasons for which there is any. */
-export function findFeedback<Known extends { readonly reason: string }>(
-  signature: string,
+/** A stored mistake. Recordings before version 4 have no patterns, so its reason alone identifies it. */
+type Mistake = { readonly reason: string; readonly patterns?: readonly string[] | undefined };
+
+type Failed = {
+  readonly signature: string;
+  /** The hash of the answer's pattern, if its probes could be replayed. */
+  readonly pattern: string | undefined;
+  /** Whether a check has said what is wrong, and not only that it fails. */
+  isSpecific(reason: string): boolean;
+};
+
+/** More explanations than this would only confuse. */
+const MOST_ALIKE = 2;
+
+/** The mistakes with the answer's pattern. Without one, it is the mistake with the answer's first known reason, if only one has that. */
+export function selectFeedback<Known extends Mistake>(
+  { signature, pattern, isSpecific }: Failed,
   known: readonly Known[],
-): Known | undefined {
-  const reasons = rankReasons(signature);
-  return known
-    .filter(({ reason }) => reasons.includes(reason))
-    .sort((a, b) => reasons.indexOf(a.reason) - reasons.indexOf(b.reason))[0];
+): readonly Known[] {
+  const alike = known.filter(({ patterns }) => pattern !== undefined && patterns?.includes(pattern));
+  if (alike.length > 0) return alike.length > MOST_ALIKE ? [] : alike;
+  const byReason = rankReasons(signature)
+    .map((reason) => known.filter((one) => one.reason === reason && (!one.patterns || isSpecific(reason))))
+    .find((mistakes) => mistakes.length > 0);
+  return byReason?.length === 1 ? byReason : [];
 }

@@ -7,7 +7,8 @@ export {
   insertTest,
   type Piece,
 } from "./environment.ts";
-export { findFeedback, listReasons, rankReasons } from "./feedback.ts";
+export { listReasons, rankReasons, selectFeedback } from "./feedback.ts";
+export { type Pattern, selectProbes, toPattern } from "./pattern.ts";
 export { hasCode, listPresumedCode } from "./presumed-code.ts";
 export { hashText } from "./hash.ts";
 export {

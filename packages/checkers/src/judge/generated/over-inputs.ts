@@ -2,8 +2,10 @@ import { counted } from "@lightcone/base";
 import { type Meter, Mistake } from "@lightcone/simulation";
 import { capturePrints, checkedOptions, requireRanges, thrownOf, whole } from "@lightcone/simulation/parts";
 import { Failure, Passed } from "../finding.ts";
+import { listAims } from "./aims.ts";
 import { failureOf } from "./failure-of.ts";
-import { type Choose, givenChoices, type Picker, pickerOf, randomChoices } from "./picker.ts";
+import { type Choose, givenChoices, type Picker, pickerOf, randomChoices, recordChoices } from "./picker.ts";
+import type { Probes } from "./probes.ts";
 import { shrinkChoices } from "./shrink-choices.ts";
 import { copyOf, literalOf } from "./values.ts";
 
@@ -19,9 +21,12 @@ export type InputCase<Args, Result> = {
   | { readonly check: (result: Result) => true | string | Failure }
 );
 
+/** The further inputs for each number in the answer's code. Together, they are at most half of `count`. */
+const INPUTS_PER_AIM = 30;
+
 /** A check of a function on generated inputs. It fails with the smallest input that it finds for the first failure's reason. */
 export const overInputsWith =
-  ({ meter }: { readonly meter?: Meter }) =>
+  ({ meter, probes }: { readonly meter?: Meter; readonly probes?: Probes }) =>
   <Args extends readonly unknown[], Result>(
     answer: (...args: Args) => Result,
     generate: (pick: Picker) => InputCase<NoInfer<Args>, NoInfer<Result>>,
@@ -34,30 +39,36 @@ export const overInputsWith =
         "overInputs needs two functions: the one to test, and (pick) => ({ args, expected }).",
       );
 
-    const failureWith = (choose: Choose) => failureOfCase(answer, generate(pickerOf(choose)));
-    function trySilently(choose: Choose) {
+    const failureWith = (choose: Choose, aim?: number) =>
+      failureOfCase(answer, generate(pickerOf(choose, aim)));
+    function trySilently(choose: Choose, aim?: number) {
       const choices: number[] = [];
-      const recording: Choose = (most, byChance) => {
-        choices.push(choose(most, byChance));
-        return choices.at(-1)!;
+      return {
+        choices,
+        failure: capturePrints(() => failureWith(recordChoices(choose, choices), aim)).value,
       };
-      return { choices, failure: capturePrints(() => failureWith(recording)).value };
     }
 
+    const replayed = probes?.replay((choices: number[]) => failureWith(givenChoices(choices)));
+    if (replayed) return replayed;
     const offset = meter?.seedOffset?.() ?? 0;
-    for (let index = 0; index < count; index++) {
+    const aims = listAims(meter);
+    const total = count + Math.min(Math.floor(count / 2), INPUTS_PER_AIM * aims.length);
+    for (let index = 0; index < total; index++) {
       const { choices, failure } = trySilently(
         index === 0 ? givenChoices([]) : randomChoices(offset + index),
+        index < count ? undefined : aims[(index - count) % aims.length],
       );
       if (failure === null) continue;
       const smallest = shrinkChoices(choices, (candidate) => {
         const tried = trySilently(givenChoices(candidate));
         return tried.failure?.reason === failure.reason ? tried.choices : null;
       });
+      probes?.keep(smallest);
       // Readers see the prints of this call only. A function that remembers earlier calls may pass it.
       return failureWith(givenChoices(smallest)) ?? failure;
     }
-    return new Passed(`For ${counted(count, "generated input")}.`);
+    return new Passed(`For ${counted(total, "generated input")}.`);
   };
 
 function failureOfCase<Args extends readonly unknown[], Result>(

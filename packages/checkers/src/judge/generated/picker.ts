@@ -1,4 +1,5 @@
 import { draw, Mistake, stream } from "@lightcone/simulation";
+import { listNeighbors } from "./aims.ts";
 
 /** Seeded choices for a generated case. Each one shrinks toward its first possibility. */
 export type Picker = {
@@ -26,12 +27,26 @@ export function givenChoices(choices: readonly number[]): Choose {
   return (most) => Math.min(most, choices[index++] ?? 0);
 }
 
-export function pickerOf(choose: Choose): Picker {
+/** Also stores the choices in `choices`. */
+export const recordChoices =
+  (choose: Choose, choices: number[]): Choose =>
+  (most, byChance) => {
+    choices.push(choose(most, byChance));
+    return choices.at(-1)!;
+  };
+
+/** @param aim a number whose neighbors half of the integers and lengths take, if their bounds allow it */
+export function pickerOf(choose: Choose, aim?: number): Picker {
+  function drawInteger(least: number, most: number, random: () => number): number {
+    const near = aim === undefined ? [] : listNeighbors(aim, least, most);
+    if (near.length > 0 && random() < 0.5) return near[Math.floor(random() * near.length)]!;
+    return least + ofAnySize(most - least, random);
+  }
   const below = (count: number) => choose(count - 1, (random) => Math.floor(random() * count));
   return {
     integer(least, most) {
       requireBounds("integer", least, most);
-      return least + choose(most - least, (random) => ofAnySize(most - least, random));
+      return least + choose(most - least, (random) => drawInteger(least, most, random) - least);
     },
     oneOf(items) {
       if (items.length === 0)
@@ -44,7 +59,7 @@ export function pickerOf(choose: Choose): Picker {
       let length: number | undefined;
       // Each item has its own choice to go on, so that shrinking can remove an item from the middle.
       const goesOn = (random: () => number) =>
-        Number(items.length < (length ??= least + ofAnySize(most - least, random)));
+        Number(items.length < (length ??= drawInteger(least, most, random)));
       while (items.length < least || (items.length < most && choose(1, goesOn) === 1))
         items.push(itemAt(items.length));
       return items;

@@ -1,12 +1,15 @@
 /** Runs one seed until nothing in it is open, or until it is clear that something cannot be decided. */
 import { listed } from "@lightcone/base";
+import type { Run } from "@lightcone/simulation";
 import { seconds } from "../../shrink/story/words.ts";
-import { withStoppedClients } from "./deadlines.ts";
+import { isDeadline, withStoppedClients } from "./deadlines.ts";
 import { followWaits, listWaitsAtEnd } from "./follow-waits.ts";
 import { computeAftermathMs, withLongRecovery } from "./long-recovery.ts";
+import type { FullScenario } from "./options.ts";
 import { laterProblemIn, undecided } from "./problem.ts";
 import type { Judged, Referee } from "./referee.ts";
-import { endOf, lastingUntil, type Trial, usualRecoverMs, withCalmDelays } from "./trial.ts";
+import { endOf, lastingUntil, type Trial, usualRecoverMs, withCalmDelays, withClients } from "./trial.ts";
+import { planRepeats } from "./unfinished.ts";
 import { isTelling } from "./waits.ts";
 
 /** Every eighth seed goes on for the times of the code, because a token that nobody renews still works for a while. */
@@ -17,6 +20,15 @@ const eventsOfExtraRun = 200_000;
 
 /** Without a problem, the result has the run that shows what the seed has tested. */
 export function attempt(planned: Trial, referee: Referee): Judged {
+  const first = decide(planned, referee);
+  const isMissed = first.found && isDeadline(first.run, first.found.reason);
+  if (!isMissed || first.trial.options.workload?.repeats) return first;
+  // A property such as "no key stays claimed" may need the clients to come back.
+  const repeating = planRepeats(first.run, planned, referee.scenario);
+  return repeating ? decide(repeating.trial, referee) : first;
+}
+
+function decide(planned: Trial, referee: Referee): Judged {
   const { scenario } = referee;
   const first = referee.judge(planned.mayBeCut ? referee.limit(planned) : planned);
   const calmer = withCalmDelays(first.trial);
@@ -46,7 +58,7 @@ function lacksTime({ found, run, trial }: Judged): boolean {
 /** `isLate`: the run has missed the usual deadline, so it has not been judged to its end. `isPatient`: it has a later one. */
 type Situation = { readonly isLate: boolean; readonly isPatient: boolean };
 
-/** Decides the waits, and then the `eventually` properties. */
+/** Decides the waits, and then the unfinished operations and the `eventually` properties. */
 function goOn(start: Judged, situation: Situation, referee: Referee): Judged {
   const followed = situation.isPatient
     ? followPatiently(start, situation, referee)
@@ -58,9 +70,30 @@ function goOn(start: Judged, situation: Situation, referee: Referee): Judged {
     situation.isLate && (wrong || eventually)
       ? referee.judge(lastingUntil(followed.trial, endOf(followed.trial) + recoverMs))
       : followed;
-  const stopped = eventually && !judged.found ? withStoppedClients(followed) : null;
-  const last = stopped && referee.judge(stopped, laterProblemIn);
+  const last = judged.found ? null : windDown(followed, start.run.protocol, situation, referee);
   return last?.found ? last : judged;
+}
+
+/** Stops the clients, lets them repeat their unfinished operations, and judges the `eventually` properties after their last result. */
+function windDown(
+  followed: Judged,
+  protocol: Run["protocol"],
+  { isPatient }: Situation,
+  referee: Referee,
+): Judged | null {
+  const { eventually } = protocol;
+  const { history } = followed.run;
+  const repeating = planRepeats({ history, protocol }, followed.trial, referee.scenario);
+  if (!repeating) {
+    const stopped = eventually && withStoppedClients(followed);
+    return stopped ? referee.judge(stopped, laterProblemIn) : null;
+  }
+  const stopMs = eventually ? endOf(followed.trial) : repeating.lastMs;
+  const trial = referee.limit(lastingUntil(withClients(repeating.trial, { stopMs }), stopMs));
+  const following = { horizonMs: stopMs, restMs: isPatient ? findRestMs(referee.scenario) : 0 };
+  const repeated = followWaits({ ...followed, trial }, following, referee);
+  if (isPatient && repeated.found?.reason === "no progress") return excuseByLongerTimes(repeated, referee);
+  return eventually && !repeated.found ? referee.judge(repeated.trial, laterProblemIn) : repeated;
 }
 
 /** Follows the waits that are open at `horizonMs`, and once more those that have grown long by then. */
@@ -78,7 +111,7 @@ function follow(start: Judged, restMs: number, referee: Referee, horizonMs = end
  */
 function followPatiently(start: Judged, { isLate }: Situation, referee: Referee): Judged {
   const { allowance, scenario } = referee;
-  const { longestStallMs = 0, hasStalls } = scenario;
+  const { hasStalls } = scenario;
   const { seed = 1, workload } = start.trial.options;
   const looksLater = hasStalls && workload && seed % aftermathPeriod === 0 && allowance.forAftermath > 0;
   const aftermathMs = looksLater ? computeAftermathMs(scenario) : 0;
@@ -86,8 +119,7 @@ function followPatiently(start: Judged, { isLate }: Situation, referee: Referee)
   // A service may start a loop for each retry, so clients that only wait rest from the end of the faults.
   const restsEarly = isLate && !isRefusing && workload?.client === null;
   const early = restsEarly ? { ...start, trial: lastingUntil(start.trial, start.trial.calmAtMs) } : start;
-  const restMs = Math.max(usualRecoverMs, longestStallMs / 10);
-  const rested = follow(early, restMs, referee, endOf(start.trial) + aftermathMs);
+  const rested = follow(early, findRestMs(scenario), referee, endOf(start.trial) + aftermathMs);
   if (aftermathMs > 0) allowance.forAftermath -= countFurtherEvents(start, rested);
   if (rested.found?.reason === "no progress") return excuseByLongerTimes(rested, referee);
   if (rested.found || !isLate || !isRefusing || allowance.forBusyClients <= 0) return rested;
@@ -96,6 +128,9 @@ function followPatiently(start: Judged, { isLate }: Situation, referee: Referee)
   allowance.forBusyClients -= countFurtherEvents(start, busy);
   return busy.found && busy.found.kind !== "undecided" ? busy : rested;
 }
+
+const findRestMs = ({ longestStallMs = 0 }: FullScenario): number =>
+  Math.max(usualRecoverMs, longestStallMs / 10);
 
 const countFurtherEvents = (start: Judged, later: Judged): number =>
   later.run.metrics.events - start.run.metrics.events;

@@ -11,6 +11,7 @@ import {
 import { listRests } from "./long-recovery.ts";
 import type { FullScenario } from "./options.ts";
 import { endOf, lastingUntil, type Trial, withClients, withLateFaults, withRests } from "./trial.ts";
+import { planRepeats } from "./unfinished.ts";
 import { hasWorkingClients } from "./waits.ts";
 
 /** A run goes straight to a deadline that is this near. It approaches a later one in steps, because the property may hold long before. */
@@ -93,10 +94,11 @@ function findLastDeadlineMs(names: readonly string[], { eventually }: AnyProtoco
 
 function playToDeadlines(
   protocol: AnyProtocol,
-  { progress, untilMs }: FullScenario,
+  scenario: FullScenario,
   planned: Trial,
   options: PlayOptions,
 ): Played {
+  const { progress, untilMs } = scenario;
   const plain = withoutDeadlines(protocol);
   if (Object.keys(protocol.eventually ?? {}).length === 0 || progress === false)
     return play(plain, planned, options);
@@ -104,7 +106,7 @@ function playToDeadlines(
     const judged = countingFrom(fromMs, protocol, planned);
     const first = play(judged, trial, options);
     if (first.run.missingAssumptions.length > 0) return play(plain, planned, options);
-    return untilMs === undefined ? goOnToDeadlines(judged, first, fromMs, options) : first;
+    return untilMs === undefined ? goOnToDeadlines(judged, scenario, first, fromMs, options) : first;
   };
   // A node that restarts at the last moment of the faults still has its old state then.
   let fromMs = planned.calmAtMs > 0 ? planned.calmAtMs + 1 : 0;
@@ -126,14 +128,20 @@ const isOpen = ({ run, undecided }: Played): boolean =>
   undecided.length > 0 && run.violations.length === 0 && run.endedBy === "time";
 
 /** Makes a run longer while a property is undecided. "No order is open" may hold only once the clients stop, or a property may need them. */
-function goOnToDeadlines(judged: AnyProtocol, first: Played, fromMs: number, options: PlayOptions): Played {
+function goOnToDeadlines(
+  judged: AnyProtocol,
+  scenario: FullScenario,
+  first: Played,
+  fromMs: number,
+  options: PlayOptions,
+): Played {
   if (!isOpen(first)) return first;
   const lastMs = findLastDeadlineMs(first.undecided, judged, fromMs);
   const stopped = withStoppedClients(first);
   if (stopped) {
     const side = playUntil(
       judged,
-      lastingUntil(stopped, lastMs),
+      lastingUntil(planRepeats(first.run, stopped, scenario)?.trial ?? stopped, lastMs),
       ({ awaited }) => awaited.length === 0,
       options,
     );

@@ -60,7 +60,7 @@ export type ServiceSetting<State> = {
   /**
    * The kinds of operation that may be refused, such as `["write"]` on the minority side of a partition. The kind of
    * `{ method: "PUT", path: "/users/7" }` is "PUT /users", and a route includes those below it. Such an operation still
-   * needs an answer. To demand a refusal, look for a `fail` event in `wrongHistory`.
+   * needs an answer, but no client repeats it after a refusal. To demand a refusal, look for a `fail` event in `wrongHistory`.
    */
   readonly mayRefuse?: readonly string[];
   /** Situations that some run must reach, by their sentences. Otherwise the scenario is untested. The runs have a trace. */
@@ -146,6 +146,10 @@ export type FullScenario = Scenario<unknown> & {
   readonly seeds: number;
   /** Whether the services come from `loadService`. */
   readonly isLoaded?: boolean;
+  /** Whether a node of async services takes operations. Without it, clients ask all nodes. */
+  readonly isEntry?: (node: NodeId) => boolean;
+  /** The refusals that async services give without any fault. Without it, clients repeat no unfinished operation. */
+  readonly listUsualRefusals?: () => ReadonlySet<string>;
   /** The times that async services may use besides their timers. Without it, nothing follows the times of the code. */
   readonly writtenTimesMs?: readonly number[];
   /** These times and the timers, in ascending order, up to the longest stall. */

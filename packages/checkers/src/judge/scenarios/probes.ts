@@ -1,20 +1,22 @@
-/** Short runs that show the timers of async code, and the messages that its stalls can aim at. */
+/** Runs that show the timers of async code, the messages that its stalls can aim at, and its usual refusals. */
 import type { Run, SimulateOptions } from "@lightcone/simulation";
-import { capturePrints } from "@lightcone/simulation/parts";
+import { capturePrints, type Repeats } from "@lightcone/simulation/parts";
 import { findTimeLimitMs, listCodeTimes } from "./code-times.ts";
 import type { FullScenario } from "./options.ts";
 import { listTargets } from "./stall-aims.ts";
 import type { Target } from "./stall-schedule.ts";
 import { eventsOfPreview, trialOf, usualCalmAtMs } from "./trial.ts";
+import { nameRefusal } from "./unfinished.ts";
 
 type Simulate = (options: SimulateOptions) => Run;
 
-/** Adds `listTimes`, `listLongerTimes` and `listStallTargets` if the scenario follows the times of its code. Each runs its probes when a seed first needs it. */
+/** Adds the functions `list…` if the scenario follows the times of its code. Each runs its probes when a seed first needs it. */
 export function addProbes(scenario: FullScenario, simulate: Simulate): FullScenario {
   const { writtenTimesMs } = scenario;
   if (!writtenTimesMs) return scenario;
   let timesMs: number[] | undefined;
   let targets: Target[] | undefined;
+  let refusals: Set<string> | undefined;
   const listAll = () => (timesMs ??= findTimes(scenario, writtenTimesMs, simulate));
   const limitMs = findTimeLimitMs(scenario);
   return {
@@ -23,6 +25,7 @@ export function addProbes(scenario: FullScenario, simulate: Simulate): FullScena
     // Other large numbers are sizes, or the constants of a hash.
     listLongerTimes: () => listAll().filter((ms) => ms > limitMs && ms % 1_000 === 0),
     listStallTargets: () => (targets ??= findStallTargets(scenario, simulate)),
+    listUsualRefusals: () => (refusals ??= findUsualRefusals(scenario, simulate)),
   };
 }
 
@@ -40,9 +43,35 @@ function findStallTargets(scenario: FullScenario, simulate: Simulate): Target[] 
   return listTargets(run, { harsh: scenario.harsh, model: run.options.model, nodes });
 }
 
-function runProbe(scenario: FullScenario, seed: number, simulate: Simulate): Run {
+/** Long enough for about 700 operations, so that rare refusals show too. */
+const untilOfRefusals = { timeMs: 40_000, events: 50_000 };
+
+/**
+ * In a run without faults, the clients repeat only their successes. So each refusal is either for a new operation, such as "sold
+ * out", or for a finished one, such as "already done".
+ */
+function findUsualRefusals(scenario: FullScenario, simulate: Simulate): Set<string> {
+  const repeats: Repeats = { fromMs: 0, isUnfinished: (_, { outcome }) => outcome === "ok" };
+  const { history } = runProbe({ ...scenario, harsh: [] }, 1, simulate, ({ workload }) => ({
+    ...(workload && { workload: { ...workload, retries: 0, timeoutMs: usualCalmAtMs, repeats } }),
+    faults: [],
+    trace: false,
+    until: untilOfRefusals,
+  }));
+  return new Set(history.filter(({ kind }) => kind === "fail").map(nameRefusal));
+}
+
+function runProbe(
+  scenario: FullScenario,
+  seed: number,
+  simulate: Simulate,
+  change?: (options: SimulateOptions) => Partial<SimulateOptions>,
+): Run {
   const plain = { ...scenario, hasStalls: false, crashAfterMessages: false };
   const until = { timeMs: usualCalmAtMs, events: eventsOfPreview };
-  const play = () => simulate({ ...trialOf(plain, seed, simulate).options, trace: true, until });
+  function play(): Run {
+    const { options } = trialOf(plain, seed, simulate);
+    return simulate({ ...options, trace: true, until, ...change?.(options) });
+  }
   return capturePrints(play).value;
 }

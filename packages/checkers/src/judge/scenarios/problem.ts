@@ -49,8 +49,10 @@ export const undecided = (says: string): Problem => ({ kind: "undecided", reason
 const problemAtEndOf = (run: Run, trial: Trial, rules: Rules): Problem | null =>
   floodIn(run, trial) ?? noProgressIn(run, trial, rules) ?? reported("other", rules.scenario.wrong?.(run));
 
+/** Clients that repeat have many open operations at once. Their seed's history has been judged in a run without repeats. */
 export const unsafeIn = (run: Run, rules: Rules): Problem | null =>
-  violationIn(run, rules) ?? wrongHistoryIn(run, rules) ?? illegalHistoryIn(run, rules);
+  violationIn(run, rules) ??
+  (run.options.workload?.repeats ? null : (wrongHistoryIn(run, rules) ?? illegalHistoryIn(run, rules)));
 
 export function noProgressIn(run: Run, trial: Trial, { scenario }: Rules): Problem | null {
   const stall = scenario.progress === false ? null : stallIn(run, trial, scenario);

@@ -9,6 +9,7 @@ import { stallAdvice } from "./stall-advice.ts";
 import { type Stall, standstillIn } from "./standstill.ts";
 import { describeEndlessCalls, describeTimes } from "./time-clues.ts";
 import type { Trial } from "./trial.ts";
+import { adviseOnUnfinished } from "./unfinished.ts";
 import { isTelling, listWaits, type Wait } from "./waits.ts";
 
 /** The first client that waited for a success for `recoverMs` after the faults; null if there is none. */
@@ -16,7 +17,7 @@ export function stallIn(
   run: Run,
   trial: Trial,
   scenario: FullScenario,
-): (Stall & { first: HistoryEvent; says: string; told: Told }) | null {
+): (Stall & { first: HistoryEvent; isRepeated: boolean; says: string; told: Told }) | null {
   const { calmAtMs, recoverMs } = trial;
   const deadlineOf = ({ first }: Wait) => Math.max(first.at, 1000 * calmAtMs) + 1000 * recoverMs;
   const wait = listWaits(run.history, findEndOfWaits(run), trial, scenario).find(
@@ -24,10 +25,10 @@ export function stallIn(
   );
   if (!wait) return null;
   const { client, operation, at } = wait.first;
-  const outcome =
-    wait.unsuccessful === 0
-      ? "still has no answer"
-      : `has had no success in ${plainCount(wait.unsuccessful, wait.kind ? `${wait.kind} operation` : "operation")}`;
+  const isRepeated = wait.unsuccessful === 0 && run.options.workload?.repeats !== undefined;
+  const outcome = isRepeated
+    ? "has had no success, although it keeps repeating that request with the same key"
+    : describeOutcome(wait);
   const calm = calmAtMs > 0 ? ` No new fault happens after ${calmAtMs} ms.` : "";
   const says = `No progress: ${client} asks for ${operationWords(operation)} at ${ms(at)}, and at ${ms(deadlineOf(wait))} it ${outcome}.${calm}`;
   const stall = { client, since: Math.max(at, 1000 * calmAtMs), at: deadlineOf(wait) };
@@ -40,13 +41,19 @@ export function stallIn(
       ]
     : [];
   const waited = `${Math.round((stall.at - at) / 1000)} ms later`;
+  const advice = run.options.trace ? stallAdvice(run, stall, scenario.supplied) : undefined;
   const told = {
     headline: `${leadingName(client)} asks for ${operationWords(operation)}, and ${waited} ${outcome}.`,
-    advice: run.options.trace ? stallAdvice(run, stall, scenario.supplied) : undefined,
+    advice: advice ?? (isRepeated ? adviseOnUnfinished(operation) : undefined),
     clues: [calm.trim(), ...clues].filter(Boolean).join(" "),
   };
-  return { ...stall, first: wait.first, says: [says, ...clues].join(" "), told };
+  return { ...stall, first: wait.first, isRepeated, says: [says, ...clues].join(" "), told };
 }
+
+const describeOutcome = ({ unsuccessful, kind }: Wait): string =>
+  unsuccessful === 0
+    ? "still has no answer"
+    : `has had no success in ${plainCount(unsuccessful, kind ? `${kind} operation` : "operation")}`;
 
 /** If a run ends because nothing is left to happen, its clients would wait forever. */
 function findEndOfWaits({ metrics, options }: Run): number {

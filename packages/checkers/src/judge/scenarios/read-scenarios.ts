@@ -53,7 +53,7 @@ const harshId = "harsh-faults";
 /** Checks the options of `testService`, and returns its scenarios in order. The last one has the harsh faults. */
 export function readScenarios(
   options: ServiceOptions<unknown>,
-  { crashes, isLoaded = false, writtenTimesMs = commonTimesMs }: Surroundings,
+  { crashes, isEntry, isLoaded = false, writtenTimesMs = commonTimesMs }: Surroundings,
   { isAsync, followsTimes }: { readonly isAsync: boolean; readonly followsTimes: boolean },
 ): FullScenario[] {
   if (!isRecord(options as unknown) || "initial" in options)
@@ -102,7 +102,7 @@ export function readScenarios(
   return all.map((scenario) => ({
     ...scenario,
     isLoaded,
-    ...(isTimed && { writtenTimesMs, longestStallMs }),
+    ...(isTimed && { writtenTimesMs, longestStallMs, ...(isEntry && { isEntry }) }),
   }));
 }
 

@@ -56,7 +56,7 @@ export function onlyRefusedSince(
 }
 
 /** A route includes the routes below it. */
-const mayBeRefused = (operation: Value, { mayRefuse = [] }: FullScenario): boolean =>
+export const mayBeRefused = (operation: Value, { mayRefuse = [] }: FullScenario): boolean =>
   mayRefuse.some((kind) => `${kindOfOperation(operation)}/`.startsWith(`${kind}/`));
 
 /**

@@ -14,7 +14,7 @@ import {
   uniform,
   type Workload,
 } from "@lightcone/simulation";
-import { checkedOptions, nameNodes, type Rest, scriptOf } from "@lightcone/simulation/parts";
+import { checkedOptions, nameNodes, type Rest, scriptOf, withEntries } from "@lightcone/simulation/parts";
 import { crashAfterMessage } from "./crash-after-messages.ts";
 import { hasStall, planStall } from "./long-stall.ts";
 import type { FullScenario, Variation } from "./options.ts";
@@ -179,8 +179,10 @@ function varied(
   const harsh = isHarsh
     ? harshFaults({ seed, nodes, model, calmAtMs, kinds, targets })
     : { model, faults: [] };
-  const workload =
+  const clients =
     changes.workload ?? (scenario.workload === undefined ? standardClients(scenario) : scenario.workload);
+  const workload =
+    clients && scenario.isEntry ? withEntries(clients, nodes.filter(scenario.isEntry)) : clients;
   if (changes.until) checkedOptions("The until of vary", changes.until, { timeMs: "any", events: "any" });
   const usualEndMs = Math.max(calmAtMs + 1.5 * recoverMs, findLastRequestMs(workload) + recoverMs + 1);
   const timeMs = changes.until?.timeMs ?? scenario.untilMs ?? usualEndMs;

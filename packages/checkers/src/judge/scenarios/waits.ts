@@ -29,6 +29,9 @@ export function listWaits(
 ): Wait[] {
   const history = withoutExpectedRefusals(all, scenario);
   const single = singleWaits(history, end);
+  // The last results of such clients may be final refusals, and no later operation can end that series.
+  const { repeats, stopMs } = trial.options.workload ?? {};
+  if (repeats && stopMs !== undefined) return [...single.values()];
   return [
     ...single.values(),
     ...seriesIn(history, single, () => undefined),

@@ -2,8 +2,8 @@
  * Replaces a workload with random operations by a script, so that single operations can be removed while the others
  * stay the same.
  */
-import { executionOf, type NodeId, type Run, scripted, type Workload } from "@lightcone/simulation";
-import { isRecord, type Script } from "@lightcone/simulation/parts";
+import { executionOf, type NodeId, type Run, type Workload } from "@lightcone/simulation";
+import { chooseNode, followScript, isRecord, type Script } from "@lightcone/simulation/parts";
 
 /**
  * The operations that clients invoked in a run, as a script; null if the run has no clients, or clients with their own
@@ -12,16 +12,16 @@ import { isRecord, type Script } from "@lightcone/simulation/parts";
 export function recordedScript(run: Run): Script | null {
   const { workload, clients, nodes } = run.options;
   if (!workload || workload.client) return null;
-  const { timeoutMs, retries, at } = workload;
+  const { timeoutMs, retries, at, entries } = workload;
   const lines = clients.flatMap((client, place) =>
     invocationsOf(run, client).map((event) => ({
       client,
       atMs: event.at / 1000,
-      at: at === "each" ? nodes[place % nodes.length]! : at,
+      at: chooseNode(at === "each" ? place : at, 0, nodes, entries),
       operation: event.operation,
     })),
   );
-  return { lines, patienceMs: timeoutMs, retries, inTurn: true };
+  return { lines, patienceMs: timeoutMs, retries, inTurn: true, ...(entries && { entries }) };
 }
 
 /**
@@ -45,8 +45,8 @@ const invocationsOf = ({ history }: Run, client: NodeId) =>
   history.filter((event) => event.kind === "invoke" && event.client === client);
 
 /** Clients that follow a script; null if the script is empty. */
-export const workloadFrom = ({ lines, ...options }: Script): Workload | null =>
-  lines.length > 0 ? scripted(lines, options) : null;
+export const workloadFrom = (script: Script): Workload | null =>
+  script.lines.length > 0 ? followScript(script) : null;
 
 /** Clients that did not rest would fill a long stall with retries. */
 export const withRestsOf = (former: Workload | undefined, workload: Workload): Workload =>

@@ -27,7 +27,7 @@ function drawMark(view: EditorView, mark: Mark): HTMLElement {
   message.className = "lc-line-message";
   message.textContent = inlineText(mark);
   const band = document.createElement("span");
-  band.className = "lc-line-mark";
+  band.className = mark.isCall ? "lc-line-mark lc-calls" : "lc-line-mark";
   band.style.setProperty("--top", `${top / view.scaleY}px`);
   band.style.setProperty("--columns", String(columnsOf(doc.toString(), mark)));
   band.append(message);

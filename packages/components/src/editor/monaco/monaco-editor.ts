@@ -176,7 +176,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
       fold: createFold(editor, onEnterFold),
       mark(found) {
         marks.set(found.flatMap((mark) => [lineDecoration(mark), messageDecoration(mark, model)]));
-        monaco.editor.setModelMarkers(model, "run", found.map(marker));
+        monaco.editor.setModelMarkers(model, "run", found.filter(({ isCall }) => !isCall).map(marker));
       },
       markStep: stepMarker(editor),
       reveal(place) {
@@ -339,12 +339,12 @@ function showCursor(editor: monaco.editor.IStandaloneCodeEditor): void {
   scrollBy({ top: element.getBoundingClientRect().top + inEditor - innerHeight / 2, behavior: "instant" });
 }
 
-const lineDecoration = ({ line }: Mark): monaco.editor.IModelDeltaDecoration => ({
+const lineDecoration = ({ line, isCall }: Mark): monaco.editor.IModelDeltaDecoration => ({
   range: new monaco.Range(line, 1, line, 1),
   options: {
     isWholeLine: true,
-    className: "lc-failed-line",
-    marginClassName: "lc-failed-line lc-failed-edge",
+    className: isCall ? null : "lc-failed-line",
+    marginClassName: isCall ? "lc-failed-edge" : "lc-failed-line lc-failed-edge",
   },
 });
 

@@ -1,11 +1,13 @@
 import { verdictMessages } from "@lightcone/base";
 import type { Finding } from "@lightcone/contract";
-import { failureWords, historyCaption, historyOf, placeOfFailure } from "@lightcone/diagrams/failure";
+import { failureWords, historyOf, placeOfFailure, stepTable } from "@lightcone/diagrams/failure";
 import { failingRunOf, type TranslatedFinding } from "@lightcone/diagrams/findings";
 import { type ReactNode, useContext, useMemo, useState } from "react";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { Scene } from "../player/scene.tsx";
 import { AskRunContext } from "../context.ts";
+import { CellPartsContext } from "../frame.tsx";
+import { nodeOf } from "../nodes.tsx";
 import { RunPrints } from "../prints/console.tsx";
 import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
 import { ShownView } from "../shown/shown-view.tsx";
@@ -13,7 +15,7 @@ import { InnerRun } from "./inner-run.tsx";
 import { SimulateCounterexample } from "./simulate-counterexample.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 
-type FailureSceneProps = {
+type FailureViewProps = {
   readonly finding: TranslatedFinding;
   /** The words before the sentence, such as "Not yet." */
   readonly verdict: ReactNode;
@@ -21,18 +23,19 @@ type FailureSceneProps = {
   /** Whether the exercise gives advice, which replaces that of the check. */
   readonly hasAdvice: boolean;
   readonly tools: ReactNode;
+  /** The lines of the answer that have a part in the failure. */
+  readonly lineLinks: ReactNode;
 };
 
-/** A failed check with a run: one sentence, the advice and the scene. Its prints and its history follow. */
-export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: FailureSceneProps) {
+/** Any failed check in one frame: its sentence, the advice, its picture if it has one, and a bar. The story and the prints follow. */
+export function FailureView({ finding, verdict, advice, hasAdvice, tools, lineLinks }: FailureViewProps) {
   const t = useMessages(verdictMessages);
   const { id, check, shows, prints } = finding;
   const ask = useContext(AskRunContext);
   const hasRun = shows?.hasRun ?? false;
-  const execution = failingRunOf(finding)!;
-  const lines = linesOf(prints, execution.fingerprint);
-  const history = historyOf(finding);
-  const place = placeOfFailure(finding);
+  const execution = failingRunOf(finding);
+  const lines = execution === null ? (prints?.lines ?? []) : linesOf(prints, execution.fingerprint);
+  const history = execution && historyOf(finding);
   const words = useMemo(() => failureWords(finding, hasAdvice, t), [finding, hasAdvice, t]);
   const headline = words.headline.text;
   const sentence = (
@@ -58,24 +61,33 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
       )}
     </div>
   );
+  const isOfRun = execution !== null && lines[0]?.event !== undefined;
   return (
     <EvidenceGroup check={check}>
       <AskRunContext value={hasRun ? ask : null}>
         <InnerRun of={{ finding: id }}>
-          <PrintedLinesContext value={lines}>
-            <Scene
-              execution={execution}
-              failure={{ ...place, says: sentence, headline, advice: help }}
-              shrinking="done"
-              tools={tools}
-            />
-          </PrintedLinesContext>
+          {execution === null ? (
+            <FrameWithoutRun finding={finding} tools={tools}>
+              <p>{sentence}</p>
+              <div>{help}</div>
+            </FrameWithoutRun>
+          ) : (
+            <PrintedLinesContext value={lines}>
+              <Scene
+                execution={execution}
+                failure={{ ...placeOfFailure(finding), says: sentence, headline, advice: help }}
+                shrinking="done"
+                tools={tools}
+              />
+            </PrintedLinesContext>
+          )}
         </InnerRun>
       </AskRunContext>
       {words.clues !== "" && <Clues text={words.clues} isOpen={words.showsClues} mark={finding.mark} />}
+      {lineLinks}
       {prints && lines.length > 0 && (
         <RunPrints
-          title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in the failing run"}
+          title={isOfRun ? "Printed in the failing run" : "Printed during this check"}
           lines={lines}
           omitted={prints.omitted}
         />
@@ -85,12 +97,42 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
           <ShownView type="history" data={history} />
         </Folded>
       )}
-      {!hasRun && (
+      {execution !== null && !hasRun && (
         <InnerRun of={{ finding: id }}>
           <SimulateCounterexample execution={execution} isLive />
         </InnerRun>
       )}
     </EvidenceGroup>
+  );
+}
+
+type FrameProps = Pick<FailureViewProps, "finding" | "tools"> & { readonly children: ReactNode };
+
+/** It looks like the frame of a failure's scene. A history has a bar of its own, which takes the tools. */
+function FrameWithoutRun({ finding, tools, children }: FrameProps) {
+  const t = useMessages(verdictMessages);
+  const { shows } = finding;
+  const history = useMemo(
+    () => (shows?.type === "history" ? { ...shows.data, hasRun: shows.hasRun ?? false } : null),
+    [shows],
+  );
+  const table = useMemo(() => stepTable(finding, t), [finding, t]);
+  const parts = useMemo(() => ({ code: tools }), [tools]);
+  return (
+    <div className="lc-frame" data-failure>
+      <div className="lc-scene-verdict">{children}</div>
+      {table && <div className="lc-frame-picture">{nodeOf(table)}</div>}
+      {history && (
+        <CellPartsContext value={parts}>
+          <ShownView type="history" data={history} />
+        </CellPartsContext>
+      )}
+      {!history && tools && (
+        <div className="lc-frame-bar">
+          <div className="lc-frame-tools">{tools}</div>
+        </div>
+      )}
+    </div>
   );
 }
 
@@ -130,31 +172,6 @@ function Folded({ summary, children }: { readonly summary: ReactNode; readonly c
       <summary>{summary}</summary>
       {wasOpened && children}
     </details>
-  );
-}
-
-/** The picture of a failed check without a run: a history or an exploration. */
-export function EvidencePicture({ finding }: { readonly finding: Finding }) {
-  const { id, check, shows } = finding;
-  const ask = useContext(AskRunContext);
-  const hasRun = shows?.hasRun ?? false;
-  const history = useMemo(
-    () => (shows?.type === "history" ? { ...shows.data, hasRun } : null),
-    [shows, hasRun],
-  );
-  if (shows === null) return null;
-  const caption = historyCaption(finding);
-  return (
-    <EvidenceGroup check={check}>
-      <AskRunContext value={hasRun ? ask : null}>
-        <InnerRun of={{ finding: id }}>
-          {history && <ShownView type="history" data={history} caption={caption} />}
-          {shows.type === "exploration" && (
-            <ShownView type="exploration" data={shows.data} caption={caption} />
-          )}
-        </InnerRun>
-      </AskRunContext>
-    </EvidenceGroup>
   );
 }
 

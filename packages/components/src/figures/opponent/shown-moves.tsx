@@ -1,6 +1,6 @@
 import { languageMarkOf, playerMessages } from "@lightcone/base";
 import type { Staging } from "@lightcone/diagrams/scene";
-import { describeMoves } from "@lightcone/opponent/client";
+import { describeMoves } from "@lightcone/games/client";
 import type { ShownPlay } from "@lightcone/session/play/play";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 import { useMessages } from "../../ui/page/language.tsx";

@@ -16,7 +16,7 @@ import { useWidth } from "./use-width.ts";
 import { useTranslation } from "../../ui/page/language.tsx";
 
 /** What a check has found. `event` is a number in the whole run. */
-type SceneFailure = Pick<Picture, "historyVerdict" | "isChosen"> & {
+type SceneFailure = Pick<Picture, "historyVerdict" | "isChosen" | "culprit"> & {
   readonly event: number;
   readonly says: ReactNode;
   /** The sentence as plain text. The scene draws the fields that it names. */
@@ -48,7 +48,7 @@ export const Scene = memo(function Scene({
   tools,
 }: SceneProps) {
   const origin = useContext(OriginContext);
-  const { event: failingEvent, isChosen, headline, historyVerdict } = failure ?? {};
+  const { event: failingEvent, isChosen, culprit, headline, historyVerdict } = failure ?? {};
   const translation = useTranslation();
   const picture = useMemo(
     (): Picture => ({
@@ -56,6 +56,7 @@ export const Scene = memo(function Scene({
       caption,
       failingEvent,
       isChosen,
+      culprit,
       headline,
       historyVerdict,
       shrinking,
@@ -68,6 +69,7 @@ export const Scene = memo(function Scene({
       caption,
       failingEvent,
       isChosen,
+      culprit,
       headline,
       historyVerdict,
       shrinking,

@@ -1,5 +1,5 @@
 /** A scene in the served page: the step at which it rests, and what paper and pages without scripts show. */
-import { buttonsAt, messageMenu } from "@lightcone/diagrams/game";
+import { buttonsAt, messageMenu } from "@lightcone/games/rules";
 import { stepPicture } from "@lightcone/diagrams/scene";
 import type { Picture } from "@lightcone/session/play/play";
 import { sceneOfPicture } from "@lightcone/session/play/scene";

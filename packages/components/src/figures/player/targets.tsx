@@ -1,5 +1,6 @@
 import { languageMarkOf, playerMessages } from "@lightcone/base";
-import type { Offer, Thing } from "@lightcone/diagrams/game";
+import type { Offer } from "@lightcone/games/rules";
+import type { Thing } from "@lightcone/diagrams/game";
 import { type Floor, type Moment, type Staging, type Target, targetWords } from "@lightcone/diagrams/scene";
 import {
   type FocusEvent,

@@ -3,31 +3,79 @@ import { explainedJudgment } from "@lightcone/diagrams/findings";
 import { greeting } from "@lightcone/session/test/notebook-files/greeting";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
-import { IsInPaneContext } from "../../ui/page/context.ts";
+import { openNotebook } from "../../pages/notebook/open-notebook.ts";
+import { NotebookContext } from "../../ui/page/context.ts";
 import { Checklist, opensWithScene, Score } from "./checklist.tsx";
 
-test("checks keep their order in a page, and failures come first in a workbench", () => {
+const notebook = openNotebook({ slug: "lesson", cells: [] }, { sandbox: "", entryPoints: "" }, false);
+
+const render = (findings, more = {}) =>
+  renderToString(
+    <NotebookContext value={notebook}>
+      <Checklist
+        judgment={readJudgment({ findings })!}
+        result={null}
+        cell="answer"
+        verdict="Not yet."
+        {...more}
+      />
+    </NotebookContext>,
+  );
+
+test("failures come first, except in the list that is the output of a cell", () => {
   const findings = [
     { check: "elects", passes: true },
     { check: "commits" },
     { check: "reads", skipped: true },
   ];
-  const list = (
-    <Checklist judgment={readJudgment({ findings })!} result={null} cell="answer" verdict="Not yet." />
-  );
-  const orders = [list, <IsInPaneContext value>{list}</IsInPaneContext>].map((page) =>
-    renderToString(page)
+  const orders = [render(findings), render(findings, { prefersList: true })].map((html) =>
+    html
+      .slice(html.indexOf("lc-findings"))
       .match(/elects|commits|reads/g)!
       .join(" "),
   );
-  expect(orders).toEqual(["elects commits reads", "commits elects reads"]);
+  expect(orders).toEqual(["commits elects reads", "elects commits reads"]);
+});
+
+const steps = [0, 1, 2].map((count) => ({ label: "A counts", state: { disks: [{ count, name: "A" }] } }));
+const counting = {
+  distinct: 3,
+  generated: 3,
+  depth: 3,
+  bytes: 0,
+  falseMatchChance: 0,
+  complete: false,
+  checked: "",
+  unreached: [],
+  effort: null,
+  verdict: {
+    kind: "illegal",
+    counterexample: { property: "small", steps, loopsTo: null, story: "", execution: null },
+  },
+};
+
+test.each([
+  ["no picture", null, ""],
+  ["a run", { type: "execution", data: greeting }, "lc-scene-still"],
+  ["a history", { type: "history", data: { history: [], verdict: null } }, "lc-frame-picture"],
+  ["an exploration", { type: "exploration", data: counting }, "disks\\[0].*✗ .*2. A counts.*count: 2"],
+])("a failure with %s has the usual order, and the checks are folded", (_, shows, picture) => {
+  const findings = [{ passes: true }, { id: "pays", check: "Ann pays", says: "Oops.", shows }];
+  const order = `data-failure.*Not yet.*Oops.*“Ann pays”.*Use a key.*${picture}.*hidden="".*lc-findings`;
+  expect(render(findings, { advice: "Use a key." })).toMatch(new RegExp(order, "s"));
+});
+
+test("the lines that made the calls are links, for readers who cannot see the marks", () => {
+  const html = render([
+    { says: "Oops.", lines: [{ line: 4, request: "POST /charges", count: 2, others: 0 }] },
+  ]);
+  expect(html.replaceAll("<!-- -->", "")).toMatch(
+    /<a href="#cell-answer">.*line 4.*<\/a> \(2 × POST \/charges\)/,
+  );
 });
 
 test("beside a scene, the failure comes before the advice", () => {
-  const judgment = readJudgment({ findings: [{ check: "Ann pays" }] })!;
-  const html = renderToString(
-    <Checklist judgment={judgment} result={null} cell="answer" verdict={null} advice="Use a key." isBrief />,
-  );
+  const html = render([{ check: "Ann pays" }], { advice: "Use a key.", isBrief: true });
   expect(html).toMatch(/Ann pays.*Use a key/s);
 });
 

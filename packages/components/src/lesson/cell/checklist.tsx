@@ -1,6 +1,6 @@
 import { cellMessages, verdictMessages } from "@lightcone/base";
 import type { Finding, Judgment } from "@lightcone/contract";
-import { detailsOf, markOf, withoutRepeatedError } from "@lightcone/diagrams/failure";
+import { detailsOf, failuresFirst, markOf, withoutRepeatedError } from "@lightcone/diagrams/failure";
 import {
   explainedJudgment,
   failingRunOf,
@@ -9,13 +9,13 @@ import {
 } from "@lightcone/diagrams/findings";
 import { type PropsWithChildren, type ReactNode, useContext, useId, useMemo, useRef, useState } from "react";
 import { RunPrints } from "../../figures/prints/console.tsx";
+import { CallingLines } from "./calling-lines.tsx";
 import { Exception } from "./exception.tsx";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { ShownByContext } from "../../figures/context.ts";
 import { EarlierSeed } from "../../figures/debug/earlier-seed.tsx";
-import { EvidencePicture, FailureScene, ShowEvidence } from "../../figures/debug/evidence.tsx";
+import { FailureView, ShowEvidence } from "../../figures/debug/evidence.tsx";
 import { countOfFailures } from "@lightcone/session/judgment";
-import { IsInPaneContext } from "../../ui/page/context.ts";
 import { useMessages, useTextLanguage } from "../../ui/page/language.tsx";
 
 type ChecklistProps = {
@@ -24,14 +24,16 @@ type ChecklistProps = {
   readonly result: unknown;
   /** The cell with the reader's code. */
   readonly cell: string;
-  /** The words before the sentence of a failure's scene. */
+  /** The words before the sentence of the first failure. */
   readonly verdict: ReactNode;
   /** Help with the first failure. */
   readonly advice?: ReactNode;
   /** Whether that help has feedback or hints in view. */
   readonly hasAdvice?: boolean;
-  /** A scene follows, so the list shows only the first failure until the reader opens it. */
+  /** The exercise's scene follows, so the list is folded even if no check has failed. */
   readonly isBrief?: boolean;
+  /** Whether the list itself is the result, unless a failure has a run. */
+  readonly prefersList?: boolean;
 };
 
 /** The result of `judge` or `testService` as the output of a cell. */
@@ -48,7 +50,7 @@ export function ShownJudgment({ result }: { readonly result: Judgment }) {
       >
         {common.node(...countOfFailures(judgment))}
       </p>
-      <Checklist judgment={judgment} result={result} cell={cell} verdict={t.node("checkFails")} />
+      <Checklist judgment={judgment} result={result} cell={cell} verdict={t.node("checkFails")} prefersList />
     </div>
   );
 }
@@ -59,7 +61,7 @@ export function opensWithScene(judgment: Judgment): boolean {
   return first !== undefined && failingRunOf(first) !== null;
 }
 
-/** A failure as a scene, with the list of checks one click away. Without a run, the list itself is the result. */
+/** The first failure in a frame, with the list of checks one click away. */
 export function Checklist({
   judgment,
   result,
@@ -68,6 +70,7 @@ export function Checklist({
   advice,
   hasAdvice = false,
   isBrief = false,
+  prefersList = false,
 }: ChecklistProps) {
   const t = useMessages(verdictMessages);
   const { findings } = judgment;
@@ -75,31 +78,33 @@ export function Checklist({
   const [isListOpen, setListOpen] = useState(false);
   const listId = useId();
   const root = useRef<HTMLDivElement>(null);
-  const isInPane = useContext(IsInPaneContext);
   const drawable = findings.filter((one) => !one.passes && one.shows !== null);
-  const shown = drawable.find(({ id }) => id === chosen) ?? drawable[0];
+  const drawn = drawable.find(({ id }) => id === chosen) ?? drawable[0];
   const first = firstFailureOf(judgment);
-  const hasScene = shown !== undefined && failingRunOf(shown) !== null;
+  const isList = first === undefined || (prefersList && !opensWithScene(judgment));
+  // If only a later failure has a picture, the first one still comes first, in a frame above it.
+  const framed = [!isList && !drawable.includes(first) && first, drawn].filter((one) => !!one);
+  const isFolded = !isList || isBrief;
   const show = (id: string) => {
     choose(id);
-    root.current!.querySelector(".lc-evidence")?.scrollIntoView({ block: "nearest" });
+    [...root.current!.querySelectorAll(".lc-evidence")].at(-1)?.scrollIntoView({ block: "nearest" });
   };
 
   const lineOf = (finding: Finding, place: number) => {
-    const isInScene = hasScene && finding === shown;
+    const isFramed = framed.includes(finding);
     const line = withoutRepeatedError(finding, findings);
     return (
       <FindingLine key={place} {...line}>
-        {line.thrown !== undefined && !isInScene && (
+        {line.thrown !== undefined && !isFramed && (
           <Exception {...line.thrown} cell={cell} hasSeed={finding.seed !== undefined} />
         )}
-        {finding.prints !== undefined && failingRunOf(finding) === null && (
+        {finding.prints !== undefined && failingRunOf(finding) === null && !isFramed && (
           <details className="lc-more-help" open={finding === first}>
             <summary>{t.node("prints")}</summary>
             <RunPrints title="Printed during this check" {...finding.prints} />
           </details>
         )}
-        {finding === shown && finding.shows?.story && (
+        {finding === drawn && finding.shows?.story && (
           <details className="lc-more-help">
             <summary>{t.node("runAsText")}</summary>
             <pre className="lc-printed" tabIndex={0}>
@@ -108,7 +113,7 @@ export function Checklist({
           </details>
         )}
         {drawable.length > 1 && drawable.includes(finding) && (
-          <ShowEvidence finding={finding} isShown={finding === shown} onShow={show} />
+          <ShowEvidence finding={finding} isShown={finding === drawn} onShow={show} />
         )}
       </FindingLine>
     );
@@ -119,14 +124,6 @@ export function Checklist({
         {listed.map(lineOf)}
       </ul>
     );
-
-  // A pane is too low for all checks, so its failures come first.
-  const isLater = ({ passes, skipped }: Finding) => isInPane && (passes || skipped === true);
-  // If only a later failure has a run, the first one still comes first, as a line above the scene.
-  const isFirstAbove = !opensWithScene(judgment);
-  const isFolded = hasScene || isBrief;
-  const leading = hasScene ? first : (first ?? findings.find(({ passes }) => !passes));
-  const above = findings.filter((one) => (isFolded ? isFirstAbove && one === leading : !isLater(one)));
   const listButton = (
     <button
       type="button"
@@ -135,44 +132,46 @@ export function Checklist({
       aria-controls={listId}
       onClick={() => setListOpen(!isListOpen)}
     >
-      {hasScene ? <Score findings={findings} /> : t.node("allChecks")}
+      {isList ? t.node("allChecks") : <Score findings={findings} />}
     </button>
   );
+  const frameOf = (finding: Finding, place: number) => (
+    <FailureView
+      key={finding.id}
+      finding={finding}
+      verdict={place === 0 && !isList ? verdict : null}
+      hasAdvice={hasAdvice && (finding === first || chosen === null)}
+      advice={
+        <>
+          {finding.thrown !== undefined && (
+            <Exception
+              {...finding.thrown}
+              cell={cell}
+              hasSeed={finding.seed !== undefined}
+              isBrief={failingRunOf(finding) !== null}
+              isTold={isException(finding)}
+            />
+          )}
+          {finding === first && !isList && advice}
+        </>
+      }
+      tools={!isList && place === framed.length - 1 && listButton}
+      lineLinks={<CallingLines finding={finding} cell={cell} />}
+    />
+  );
+
+  // As the output of a cell, the list keeps the order of the code above it.
+  const ordered = isList && prefersList ? findings : failuresFirst(findings);
+  const above = !isList ? [] : isBrief ? ordered.slice(0, 1).filter(({ passes }) => !passes) : ordered;
   return (
     <div ref={root}>
-      {!isFolded && advice}
+      {isList && advice}
       {listOf(above)}
-      {/* A single failure comes before the advice, because it may name the cause, which feedback only guesses. */}
-      {(hasScene ? isFirstAbove : isBrief) && advice}
-      {hasScene ? (
-        <FailureScene
-          key={shown.id}
-          finding={shown}
-          verdict={isFirstAbove ? null : verdict}
-          hasAdvice={hasAdvice && (shown === first || chosen === null)}
-          advice={
-            <>
-              {shown.thrown !== undefined && (
-                <Exception
-                  {...shown.thrown}
-                  cell={cell}
-                  hasSeed={shown.seed !== undefined}
-                  isBrief
-                  isTold={isException(shown)}
-                />
-              )}
-              {shown === first && advice}
-            </>
-          }
-          tools={listButton}
-        />
-      ) : (
-        shown !== undefined && <EvidencePicture key={shown.id} finding={shown} />
-      )}
-      {isBrief && !hasScene && findings.length > above.length && listButton}
+      {framed.map(frameOf)}
+      {isList && findings.length > above.length && listButton}
       <EarlierSeed findings={findings} result={result} />
       <div id={listId} hidden={isFolded && !isListOpen} ref={isFolded && isListOpen ? bringIntoView : null}>
-        {listOf(findings.filter((one) => !above.includes(one)))}
+        {listOf(ordered.filter((one) => !above.includes(one)))}
       </div>
     </div>
   );

@@ -57,7 +57,9 @@ export function Lines({ lines, firstLine = 1, marks = [] }: LinesProps) {
       <Fragment key={place}>
         {place > 0 && "\n"}
         <span
-          className={own.length > 0 ? "line lc-marked" : "line"}
+          className={
+            own.length === 0 ? "line" : own.every(({ isCall }) => isCall) ? "line lc-calls" : "line lc-marked"
+          }
           style={indent > 0 ? ({ "--indent": indent } as CSSProperties) : undefined}
         >
           {line.map(({ kind, text }, at) =>

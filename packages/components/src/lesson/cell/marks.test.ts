@@ -1,3 +1,4 @@
+import { toTestId } from "@lightcone/cells/exercises";
 import { expect, test } from "vitest";
 import { inlineText } from "../../ui/editor.ts";
 import { cells, failure, resultOf } from "@lightcone/session/test/examples/lesson";
@@ -39,4 +40,20 @@ test("the mark shows the first line of the message, shortened", () => {
 test("the mark shows only the first sentence, without backticks", () => {
   const message = "fetch returns a promise, which has no `ok`. Write `await fetch(…)`.";
   expect(inlineText({ line: 1, column: 1, message })).toBe("fetch returns a promise, which has no ok.");
+});
+
+test("a failed check marks the lines of the answer that made its calls, until the answer changes", () => {
+  const findings = [{ passes: false, lines: [{ line: 2, request: "POST /charges", count: 3 }] }];
+  const outputs = [{ kind: "shown", shown: { type: "judgment", data: { findings } } }];
+  const checked = reduce(initialState(cells), {
+    type: "ended",
+    cell: "sum",
+    result: { ...resultOf("sum"), outputs },
+    chain: [chain[0], { id: toTestId("numbers"), source: "" }],
+  });
+  expect(marksOf(checked, "numbers")).toMatchObject([
+    { line: 2, message: "3 × POST /charges", isCall: true },
+  ]);
+  expect(lines(checked, "sum")).toEqual([]);
+  expect(lines(reduce(checked, { type: "edited", cell: "numbers", source: "1;" }), "numbers")).toEqual([]);
 });

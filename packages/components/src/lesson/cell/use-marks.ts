@@ -9,9 +9,10 @@ import { marksOf } from "./marks.ts";
 export function useMarks({ cells, checks }: LessonState, id: string): readonly Mark[] {
   const { project } = useNotebook(null);
   const marks = useMemo(() => marksOf({ cells, checks }, id), [cells, checks, id]);
-  const help = useLoaded(marks.length > 0, () => import("./language-help.tsx"));
+  const hasErrors = marks.some(({ isCall }) => !isCall);
+  const help = useLoaded(hasErrors, () => import("./language-help.tsx"));
   return useMemo(
-    () => (isLoaded(help) ? help.withHints(marks, id, project) : marks),
-    [help, marks, id, project],
+    () => (hasErrors && isLoaded(help) ? help.withHints(marks, id, project) : marks),
+    [hasErrors, help, marks, id, project],
   );
 }

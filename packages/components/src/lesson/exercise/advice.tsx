@@ -10,10 +10,10 @@ import { useMessages } from "../../ui/page/language.tsx";
 import type { ExerciseData } from "@lightcone/session/lesson";
 import type { CellSource } from "@lightcone/session/result";
 import { lessonIn } from "@lightcone/session/session";
-import { Feedback } from "./feedback.tsx";
+import { Feedback, type Suspects } from "./feedback.tsx";
 
 export type AdviceProps = {
-  readonly exercise: Pick<ExerciseData, "id" | "wrong">;
+  readonly exercise: Pick<ExerciseData, "id"> & Suspects;
   readonly chain: readonly CellSource[];
   readonly judgment: Judgment | null;
   /** Whether a `catch` has hidden the error of a missing name, which may be the real cause. */
@@ -36,7 +36,8 @@ export function useLanguageHints(id: string, chain: readonly CellSource[]) {
 }
 
 /** Help after a check. Mistakes in the language come first, because they make advice about ideas misleading. */
-export function Advice({ exercise: { id, wrong }, chain, judgment, hasCaughtName }: AdviceProps) {
+export function Advice({ exercise, chain, judgment, hasCaughtName }: AdviceProps) {
+  const { id } = exercise;
   const t = useMessages(verdictMessages);
   const { hints, typed } = useLanguageHints(id, chain);
   const hasPassed = judgment?.passes === true;
@@ -60,7 +61,7 @@ export function Advice({ exercise: { id, wrong }, chain, judgment, hasCaughtName
       </div>
       {judgment && <ImportOffer cell={id} name={missingNameIn(typeErrors)} />}
       {judgment && (
-        <Feedback judgment={judgment} wrong={wrong} hasHints={hints.length > 0 || hasCaughtName} />
+        <Feedback judgment={judgment} suspects={exercise} hasHints={hints.length > 0 || hasCaughtName} />
       )}
     </>
   );

@@ -16,8 +16,7 @@ export function besideScene(judgment: Judgment, sceneRuns: SceneRuns | "pending"
   return { ...judgment, findings };
 }
 
-/** The clues usually appear below the picture, so they move into the sentence. */
 function withoutPicture({ account, ...finding }: Finding): Finding {
-  const says = account?.clues === undefined ? finding.says : `${finding.says ?? ""} ${account.clues}`;
-  return { ...finding, says, shows: null };
+  const { execution: _run, ...words } = account ?? {};
+  return { ...finding, shows: null, ...(account && { account: words as typeof account }) };
 }

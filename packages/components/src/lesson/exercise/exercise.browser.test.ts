@@ -102,7 +102,7 @@ test("a short answer stays in the column, and its result comes into view", async
   await page.locator(".lc-task").evaluate((task) => (task.style.minHeight = "100vh"));
   await page.locator(".lc-run").click();
   const distanceBelowWindow = () =>
-    page.locator(".lc-findings").evaluate((list) => list.getBoundingClientRect().bottom - innerHeight);
+    page.locator(".lc-evidence").evaluate((frame) => frame.getBoundingClientRect().bottom - innerHeight);
   await expect.poll(distanceBelowWindow).toBeLessThanOrEqual(0);
   await button("Edit").click();
   await page.locator(".lc-editor[data-ready=true]").waitFor();

@@ -37,7 +37,7 @@ test("Check judges an answer and runs its scene, which draws the failure once", 
   const { page, check, told } = await open(["copies", "story"]);
   await check("copies", 5);
   await told("✗ B hears the news 5 times.");
-  await page.locator(".lc-findings").first().getByText("B is not flooded").waitFor();
+  await page.locator(".lc-scene-verdict").getByText("B is not flooded").waitFor();
   expect(await page.locator(".lc-scene").count()).toBe(1);
   expect(await buttons(page, "Show the lesson’s version").count()).toBe(0);
   const frame = (await page.locator(".lc-exercise").boundingBox())!;

@@ -29,7 +29,7 @@ beforeAll(async () => {
 
 const network = `
 import { effects, simulate, steady } from "lightcone/simulation";
-import { counter } from "lightcone/checkers";
+import { counter, explore } from "lightcone/checkers";
 import { judge, fails, testService } from "lightcone/checkers/judge";
 import { judgeScene } from "lightcone/diagrams/opponent";
 const { reply, send, setTimer } = effects();
@@ -137,6 +137,18 @@ test("the picture of a later failure is open if the first one has none", () => {
   const result = resultOf(`judge({ first: () => "No.", second: () => fails("No.", { shows: sent() }) })`);
   const feedback = renderHtml(findingsView(explainedJudgment(judgmentIn(result)!).findings));
   expect(drawingsIn(feedback.split("<details")[0])).toHaveLength(2);
+});
+
+test("the steps of a transition system are the same table", async () => {
+  const result = resultOf(`judge({ small: () => explore({
+    initial: [{ count: 0 }],
+    next: ({ count }) => [{ label: "add", state: { count: count + 1 } }],
+    always: { small: ({ count }) => count < 2 },
+  }) })`);
+  const feedback = renderToStaticMarkup(nodeOf(findingsView(judgmentIn(result)!.findings)));
+  const tables = all(feedback, /<table.*?<\/table>/gs);
+  expect(tables.map(textOf)).toEqual(["StepcountAt the start01. add1✗ 2. add2"]);
+  expect(await pageOf(result, undefined)).toContain(tables[0]);
 });
 
 test("the words of an answer stay text", () => {

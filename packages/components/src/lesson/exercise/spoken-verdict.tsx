@@ -23,15 +23,8 @@ type Props = Omit<AdviceProps, "chain"> & {
 const spoken = new WeakSet<EndedRun>();
 
 /** What a screen reader says after a check: the verdict, its reason, and the first advice. */
-export function SpokenVerdict({
-  exercise: { id, wrong },
-  run,
-  judgment,
-  headline,
-  hasAdvice,
-  hasCaughtName,
-  slip,
-}: Props) {
+export function SpokenVerdict({ exercise, run, judgment, headline, hasAdvice, hasCaughtName, slip }: Props) {
+  const { id } = exercise;
   const t = useMessages(verdictMessages);
   const isNews = useMemo(() => !spoken.has(run), [run]);
   useEffect(() => void spoken.add(run), [run]);
@@ -49,12 +42,12 @@ export function SpokenVerdict({
   if (slip !== undefined) return say([{ text: `Line ${slip.line}: ${slip.message}` }]);
   if (judgment?.passes || run.result.error?.kind === "stopped") return say([headline]);
   const failure = judgment && firstFailureOf(judgment);
-  const feedback = judgment && !hint && !hasCaughtName ? feedbackFor(judgment, wrong) : null;
+  const feedback = judgment && !hint && !hasCaughtName ? feedbackFor(judgment, exercise) : null;
   return say([
     headline,
     ...(failure ? phrasesOf(failure, hasAdvice, t) : []),
     { text: hint ? `Line ${hint.line}: ${hint.message}` : "" },
-    { text: feedback?.isLater === false ? textOf(feedback.html) : "", mark: language },
+    { text: feedback?.isLater === false ? feedback.htmls.map(textOf).join(" ") : "", mark: language },
   ]);
 }
 

@@ -25,7 +25,9 @@ export function useInView(
       if (showFrameAround(element)) return;
       const { top, bottom } = element.getBoundingClientRect();
       const figure =
-        element.querySelector(".lc-evidence > :first-child") ?? (withScene ? joinedScene(element) : null);
+        element.querySelector(".lc-evidence > .lc-scene") ??
+        (withScene ? joinedScene(element) : null) ??
+        element.querySelector(".lc-evidence > :first-child");
       const end = figure?.getBoundingClientRect().bottom ?? bottom;
       const distance = Math.min(end + margin - innerHeight, top - margin);
       if (distance > 0) scrollBy({ top: distance, behavior: "instant" });

@@ -2,7 +2,7 @@ import { cellMessages, isEnglish, sceneMessages, type Translator, verdictMessage
 import { type Judgment, judgmentIn } from "@lightcone/contract";
 import { translatedFinding } from "@lightcone/diagrams/failure";
 import { parseTestId, toTestId } from "@lightcone/cells/exercises";
-import { explainedJudgment } from "@lightcone/diagrams/findings";
+import { explainedJudgment, firstFailureOf } from "@lightcone/diagrams/findings";
 import { useMemo } from "react";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { Exception } from "../cell/exception.tsx";
@@ -34,7 +34,7 @@ import { useInView } from "./use-in-view.ts";
 import { useSlip } from "./use-slip.ts";
 import { usePossibleMistakes } from "./use-possible-mistakes.ts";
 import { Withstood } from "./withstood.tsx";
-import { Checklist, opensWithScene } from "../cell/checklist.tsx";
+import { Checklist } from "../cell/checklist.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StatusText } from "../cell/status.tsx";
 
@@ -64,7 +64,7 @@ export function VerdictView({
   sceneRuns,
   showsOldNote = true,
 }: Props) {
-  const exercise = { ...given, wrong: usePossibleMistakes(given, run) };
+  const exercise = { ...given, ...usePossibleMistakes(given, run) };
   const t = useMessages(verdictMessages);
   const common = useMessages(cellMessages);
   const { judgment: whole, error: ending } = useMemo(() => outcomeOf(run, test), [run, test]);
@@ -92,7 +92,7 @@ export function VerdictView({
   const hasAdvice =
     hints.length > 0 ||
     hasCaughtName ||
-    (judgment !== null && feedbackFor(judgment, exercise.wrong)?.isLater === false);
+    (judgment !== null && feedbackFor(judgment, exercise)?.isLater === false);
   const headline = headlineOf(judgment, t, common);
   const hasOutputs = run.phase === "ended" && outputsOfAnswer(run.result).length > 0;
   const errorHint = error?.hint;
@@ -159,7 +159,7 @@ export function VerdictView({
         <>
           <p
             className={`lc-verdict-line ${judgment?.passes === true ? "lc-passed" : ""}`}
-            data-in-scene={judgment !== null && opensWithScene(judgment) && !hasOutputs}
+            data-in-scene={judgment !== null && firstFailureOf(judgment) !== undefined && !hasOutputs}
           >
             {run.phase === "running" && <StatusText {...runningText(run, common)} here={exercise.id} />}
             {error !== null && <ErrorLine error={error} id={exercise.id} />}

@@ -10,7 +10,7 @@ import { useLineLinks } from "../../ui/page/show-line.ts";
 import { OnSelectContext } from "../../figures/selection.ts";
 import type { WantedPlace } from "../../ui/editor.ts";
 import { cellAnchor } from "../../ui/page/anchors.ts";
-import { IsInPaneContext, useNotebook } from "../../ui/page/context.ts";
+import { useNotebook } from "../../ui/page/context.ts";
 import { isEdited } from "@lightcone/session/saved-work/cell-work";
 import { isOfCourse } from "@lightcone/session/session";
 import "./workbench.css";
@@ -153,9 +153,7 @@ export function Workbench({
         )}
         <div ref={resultPane} {...pane("result")}>
           <OnSelectContext value={revealHandler}>
-            <ErrorBoundary resetKeys={[cell, action.stop === null]}>
-              <IsInPaneContext value>{result}</IsInPaneContext>
-            </ErrorBoundary>
+            <ErrorBoundary resetKeys={[cell, action.stop === null]}>{result}</ErrorBoundary>
           </OnSelectContext>
         </div>
       </div>

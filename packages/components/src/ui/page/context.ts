@@ -19,9 +19,6 @@ export type NotebookParts = {
 
 export const NotebookContext = createContext<NotebookParts | null>(null);
 
-/** Whether a result is in the pane of a workbench. */
-export const IsInPaneContext = createContext(false);
-
 /**
  * The session and the current state of the notebook around this component. With `cell`, the component ignores the runs
  * of other cells unless they fail. With null, it ignores the runs of all cells.

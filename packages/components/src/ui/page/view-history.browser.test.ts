@@ -32,7 +32,7 @@ const expectPlace = (hash: string, views: number, entries: number) =>
 
 async function check() {
   await page.locator(".lc-run").click();
-  await page.locator("[data-beside] .lc-findings").waitFor();
+  await page.locator("[data-beside] .lc-evidence").waitFor();
   await expectPlace("#here", 1, 1);
 }
 

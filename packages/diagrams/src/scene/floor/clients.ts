@@ -1,5 +1,5 @@
 /** The places of the clients: left and right of the servers, or on a phone above and below them. */
-import { guest } from "../../cluster/actions.ts";
+import { guest } from "@lightcone/simulation/parts";
 import type { Point } from "../../space-time/drawing.ts";
 import { drawnClients } from "../drawn.ts";
 import type { Client, Staging } from "../staging.ts";

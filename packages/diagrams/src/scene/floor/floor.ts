@@ -1,13 +1,13 @@
 /** The drawing of a scene, in two layers: what changes with an event, and what moves all the time. */
 import { once } from "@lightcone/base";
 import { cos, sin } from "@lightcone/simulation/arithmetic";
+import { isCut } from "@lightcone/simulation/parts";
 import { element, type SvgElement } from "../../svg/element.ts";
-import { isCut } from "../../space-time/end-of-run.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { drawnServers } from "../drawn.ts";
 import type { Moment } from "../moment.ts";
 import { clusterOf, type Staging } from "../staging.ts";
-import type { Thing } from "../../game/menus.ts";
+import type { Thing } from "../../game/things.ts";
 import { cardSeating } from "./cards.ts";
 import { seatClients, sidesOf } from "./clients.ts";
 import { clockStrip } from "./clock-strip.ts";

@@ -7,7 +7,7 @@ import type { Staging } from "../staging.ts";
 import type { Beat } from "./beats.ts";
 import { blamedMessage } from "./blame.ts";
 import { type Excerpt, isFold } from "./excerpt.ts";
-import { arrowLabel, weightOf } from "./messages.ts";
+import { arrowLabel, headerWords, weightOf } from "./messages.ts";
 
 export type Arrow = {
   readonly envelope: number;
@@ -66,6 +66,7 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
     const isLate = isDelayed(execution, envelope);
     const isSlow = end === "delivered" && (delay >= long || isLate);
     const remarks = () => [
+      focus !== null && headerWords(staging, envelope),
       isCopy && t("duplicate"),
       isLate && t("delayed"),
       isSlow && t("takes", { time: roughDuration(delay) }),

@@ -1,7 +1,7 @@
 /** Partitions in a sequence diagram. */
 import type { ExecutionCut, ExecutionEnvelope } from "@lightcone/simulation";
 import { inOneLanguage } from "@lightcone/base";
-import { severs } from "../../space-time/held.ts";
+import { severs } from "@lightcone/simulation/parts";
 import { nodeName } from "../../words/message.ts";
 import { namesOrCount } from "../../words/wording.ts";
 import type { Staging } from "../staging.ts";

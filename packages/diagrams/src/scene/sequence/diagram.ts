@@ -1,6 +1,6 @@
 /** The sequence diagram of a run for a frame, with as much detail as fits. */
 import { once } from "@lightcone/base";
-import { isCut } from "../../space-time/end-of-run.ts";
+import { isCut } from "@lightcone/simulation/parts";
 import type { Staging } from "../staging.ts";
 import { actorsOf, columnsOf, hasRoom } from "./columns.ts";
 import { causesOnly, type Excerpt, isFold, wholeRun } from "./excerpt.ts";

@@ -5,6 +5,7 @@ import { endOfPause } from "../../cluster/condition.ts";
 import { actorClass } from "../floor/colors.ts";
 import {
   along,
+  circle,
   distance,
   group,
   line,
@@ -30,6 +31,17 @@ export function drawActor(
     line({ x, y: head.y + head.height }, { x, y: bottom }, "lc-sq-life"),
     rectangle(head, "lc-sc-disc", isServer ? 6 : 13),
     ...writeLines(name, middleOf(head), nameSize, "lc-sc-initial"),
+    node === staging.focus?.culprit && drawBlame(head),
+  ]);
+}
+
+/** A red frame around an actor's name, with a cross at its corner. */
+function drawBlame({ x, y, width, height }: Column["head"]): SvgElement {
+  const corner = { x: x + width, y: y + height };
+  return group("lc-sq-culprit", [
+    rectangle({ x: x - 2, y: y - 2, width: width + 4, height: height + 4 }, "", 8),
+    circle(corner, 7, ""),
+    path(`M${pointIn(corner)}m-3 -3l6 6m0 -6l-6 6`, ""),
   ]);
 }
 

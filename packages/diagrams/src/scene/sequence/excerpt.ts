@@ -73,37 +73,84 @@ function needlessMessages(
 }
 
 /** Only the events and the messages that explain a failure, the messages that prompted those, and the faults. */
-export function causesOnly(staging: Staging, { messages: causes, steps }: Focus): Excerpt {
+export function causesOnly(staging: Staging, { messages: causes, steps: told }: Focus): Excerpt {
   const { envelopes, events } = staging.execution;
   const { first, beats } = knownBeats(staging);
+  const changes = lastChanges(beats, staging.focus!);
   const prompts = [...causes].flatMap((envelope) => events[envelopes[envelope]!.sentBy]!.envelope ?? []);
-  const messages = new Set<number | null>([...causes, ...prompts, ...requestsBehind(staging, causes)]);
+  const messages = new Set<number | null>([
+    ...causes,
+    ...prompts,
+    ...requestsBehind(staging, causes),
+    ...changes.flatMap(({ arrival }) => arrival ?? []),
+  ]);
+  const steps = new Set([...told, ...changes.map(({ event }) => event!)]);
   const kept = beats
-    .map((beat) => ({
-      ...beat,
-      arrival: messages.has(beat.arrival) ? beat.arrival : null,
-      sent: beat.sent.filter((envelope) => messages.has(envelope)),
-      states: beat.event === staging.focus?.event ? statesAtFailure(staging, beat) : beat.states,
-    }))
+    .map((beat) => {
+      const hasCause = beat.arrival === null || messages.has(beat.arrival);
+      const sent = beat.sent.filter((envelope) => messages.has(envelope));
+      return hasCause ? { ...beat, sent } : { ...beat, sent, arrival: null, news: [] };
+    })
     .filter(
       ({ event, arrival, sent, mark, cut, isGst }) =>
         cut !== null ||
         isGst ||
         arrival !== null ||
         sent.length > 0 ||
-        (event !== null && steps.includes(event)) ||
+        (event !== null && steps.has(event)) ||
         ["crash", "restart", "pause"].includes(mark?.kind ?? ""),
     );
-  return { first, beats: kept, omitted: countIn(beats) - countIn(kept) };
+  return { first, beats: withExplainedStates(staging, kept), omitted: countIn(beats) - countIn(kept) };
 }
 
-/** The events that changed the marked nodes may be left out, but their states must be up to date. If none is marked, all count. */
+/** The most changes that are drawn only because a failure shows their results. */
+const MOST_CHANGES = 8;
+
+/** Whether the state of a node is evidence of a failure. If none is marked, all count. */
+const isEvidence = ({ marked, culprit }: Focus, node: number): boolean =>
+  marked.length === 0 || marked.includes(node) || node === culprit;
+
+/** The beats that have given the evidence its last values. */
+function lastChanges(beats: readonly Beat[], focus: Focus): Beat[] {
+  const latest = new Map<string, Beat>();
+  for (const beat of beats)
+    for (const { node, facts } of beat.news.filter((own) => isEvidence(focus, own.node)))
+      for (const { field } of facts) latest.set(`${node} ${field}`, beat);
+  const changes = new Set(latest.values());
+  return beats.filter((beat) => changes.has(beat)).slice(-MOST_CHANGES);
+}
+
+/** Takes the facts out of the boxes that an omitted message or event has changed last. */
+function withExplainedStates(staging: Staging, kept: readonly Beat[]): Beat[] {
+  const byEvent = new Map(kept.map((beat) => [beat.event, beat]));
+  const unexplained = new Set<string>();
+  const explained = new Map<number | null, Beat["states"]>();
+  for (const { event, news } of knownBeats(staging).beats) {
+    const drawn = event === null ? undefined : byEvent.get(event);
+    for (const { node, facts } of news)
+      for (const { field } of facts)
+        if (drawn?.news === news) unexplained.delete(`${node} ${field}`);
+        else unexplained.add(`${node} ${field}`);
+    if (drawn === undefined) continue;
+    const states = event === staging.focus!.event ? statesAtFailure(staging, drawn) : drawn.states;
+    explained.set(
+      event,
+      states.map(({ node, facts }) => ({
+        node,
+        facts: facts.filter(({ field }) => !unexplained.has(`${node} ${field}`)),
+      })),
+    );
+  }
+  return kept.map((beat) => ({ ...beat, states: explained.get(beat.event) ?? [] }));
+}
+
+/** The failure recalls the states of the marked nodes, which must be up to date. */
 function statesAtFailure(staging: Staging, { states }: Beat): Beat["states"] {
-  const { beats, last } = knownBeats(staging);
+  const { last } = knownBeats(staging);
   const { marked } = staging.focus!;
-  const isDown = (node: number) => beats.findLast((beat) => beat.node === node)?.mark?.kind === "crash";
-  const isWanted = (node: number) => (marked.length === 0 || marked.includes(node)) && !isDown(node);
-  const others = last.filter(({ node }) => isWanted(node) && !states.some((state) => state.node === node));
+  const others = last.filter(
+    ({ node }) => marked.includes(node) && !states.some((state) => state.node === node),
+  );
   return [...others, ...states];
 }
 

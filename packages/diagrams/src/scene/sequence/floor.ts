@@ -2,6 +2,7 @@
 import { inOneLanguage } from "@lightcone/base";
 import type { Instant } from "../../cluster/clock.ts";
 import { element, type SvgElement } from "../../svg/element.ts";
+import { nodeName } from "../../words/message.ts";
 import { actorClass } from "../floor/colors.ts";
 import { type Floor, type FloorSize, magnified, type Target } from "../floor/floor.ts";
 import { along, circle, group } from "../floor/marks.ts";
@@ -45,6 +46,7 @@ function floorFor(
 ): Required<Pick<Floor, "back" | "front" | "words" | "depthAt">> {
   const { execution, layout, t } = staging;
   const { ranks } = layout.timetable;
+  const culprit = staging.focus?.culprit;
   const { columns, rows, arrows, size, omitted } = diagram;
   const bottom = height - (omitted > 0 ? 20 : 6);
   const timed = timedRows(diagram);
@@ -117,6 +119,7 @@ function floorFor(
       [
         t("sequenceOf", { nodes: columns.all.map(({ actor }) => actor) }),
         ...rows.flatMap(({ row }) => (future === "shown" || isPast(row, now) ? rowWords(staging, row) : [])),
+        ...(culprit === undefined ? [] : [t("didWrong", { node: nodeName(execution, culprit) })]),
         ...(omitted > 0 ? [note()] : []),
       ].join(" "),
     );

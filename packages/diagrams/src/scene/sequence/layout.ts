@@ -1,7 +1,7 @@
 /** Places the rows of a sequence diagram. Each goes as high as it can, below the earlier ones and clear of them. */
 import type { ExecutionCut } from "@lightcone/simulation";
+import { severs } from "@lightcone/simulation/parts";
 import type { Point } from "../../space-time/drawing.ts";
-import { severs } from "../../space-time/held.ts";
 import { type Box, boxAround, type Size } from "../floor/marks.ts";
 import type { Staging } from "../staging.ts";
 import type { Arrow } from "./arrows.ts";

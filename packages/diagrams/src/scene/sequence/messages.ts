@@ -1,9 +1,8 @@
 /** The label and the look of each message in a sequence diagram. */
-import { once } from "@lightcone/base";
-import type { Value } from "@lightcone/simulation";
+import { isRecord, once } from "@lightcone/base";
+import type { Execution, Value } from "@lightcone/simulation";
 import { httpText } from "@lightcone/simulation/parts";
-import { counts } from "../../game/menus.ts";
-import { isOffLink } from "../../game/struck.ts";
+import { counts, isOffLink } from "../../game/allowed-faults.ts";
 import { messageLabels, messageType } from "../../words/message.ts";
 import { readable } from "../../words/visible.ts";
 import { labelsOf } from "../labels.ts";
@@ -35,6 +34,34 @@ function withBody(worded: string, message: Value): string {
     (worded === request && !label.endsWith("…")) || new RegExp(`^${status} [A-Z][A-Za-z ]*$`).test(label);
   return isUsual ? `${label}: ${readable(body, LONGEST_BODY)}` : label;
 }
+
+const LONGEST_KEY = 16;
+
+/** The header that the code has added to a call, such as its key. Of several, one whose value changes in the run is chosen. */
+export function headerWords({ execution }: Staging, envelope: number): string {
+  const own = headersOf(execution.messages[execution.envelopes[envelope]!.message]!);
+  const [name, value] = own.find(([each]) => changingHeaders(execution).has(each)) ?? own[0] ?? [];
+  if (name === undefined) return "";
+  // Keys often begin alike, and differ in a counter or a time at their end.
+  const end = value!.length > LONGEST_KEY ? `…${value!.slice(-LONGEST_KEY / 2)}` : value!;
+  // A label has little room, so "idempotency-key" becomes "key".
+  return `${readable(name.split("-").at(-1)!, 24)}: ${readable(end, LONGEST_KEY)}`;
+}
+
+function headersOf(message: Value): [string, string][] {
+  const { request, headers } = Object(message) as { request?: string; headers?: unknown };
+  if (request === undefined || httpText(message) === null || !isRecord(headers)) return [];
+  return Object.entries(headers).flatMap(([name, value]) =>
+    name === "content-type" ? [] : [[name, String(value)]],
+  );
+}
+
+const changingHeaders = once(({ messages }: Execution) => {
+  const byName = Map.groupBy(messages.flatMap(headersOf), ([name]) => name);
+  return new Set(
+    [...byName].filter(([, all]) => all.some(([, value]) => value !== all[0]![1])).map(([name]) => name),
+  );
+});
 
 /** Whether the rules of a game may let the reader lose or delay a message. */
 export function isInPlay(staging: Staging, envelope: number): boolean {

@@ -35,6 +35,7 @@ import {
 import { textsIn } from "../floor/marks.ts";
 import { sequenceOf } from "./diagram.ts";
 import { causesOnly } from "./excerpt.ts";
+import { rowsOf } from "./rows.ts";
 
 const { send, setTimer } = effects();
 const model = systemModel({
@@ -323,6 +324,25 @@ describe("a failed check", () => {
     const staging = failureOf(paging(3, { view: (count) => ({ count: `✗ ${count}` }) }));
     const { beats } = causesOnly(staging, { messages: new Set(), steps: [staging.focus.event] });
     expect(beats.at(-1).states.map(({ facts }) => facts[0].text)).toEqual(["count: 3", "count: 3"]);
+  });
+
+  test("draws no change of a state without the message that caused it", () => {
+    const staging = failureOf(paging(3, { view: (count) => ({ count }) }));
+    const { envelopes } = staging.execution;
+    const excerpt = causesOnly(staging, { messages: new Set([3]), steps: [staging.focus.event] });
+    const boxes = rowsOf(staging, excerpt).filter(({ kind, tone }) => kind === "state" && tone === "news");
+    const causes = excerpt.beats.flatMap(({ arrival }) => envelopes[arrival]?.deliveredBy ?? []);
+    expect(excerpt.omitted).toBeGreaterThan(0);
+    expect(boxes.map(({ event }) => event)).toEqual(causes);
+  });
+
+  test("marks the node that did wrong, also for a screen reader", () => {
+    const whole = paging(1);
+    const staging = focusedOn({ event: whole.execution.events.length - 1, culprit: "B" }, whole);
+    const floor = floorOf(staging, { width: 576, height: 400, magnification: 1, isSequence: true }, "cards");
+    const moment = momentAt(staging, { event: 0, micros: 0 }, { since: null, subject: null }, "shown");
+    expect(JSON.stringify(floor.back(moment)).match(/lc-sq-culprit/g)).toHaveLength(1);
+    expect(floor.words(moment)).toContain("The mistake is at B.");
   });
 
   test("keeps the request of each answer that it draws", () => {

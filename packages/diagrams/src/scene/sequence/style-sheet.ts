@@ -16,6 +16,9 @@ export const sequenceRules = `
 .lc-floor .lc-sq-first > text { fill: var(--lc-quiet); font-weight: 400; }
 .lc-sq-harm > rect { fill: color-mix(in srgb, var(--lc-trouble) 8%, var(--lc-paper)); stroke: var(--lc-trouble); stroke-width: 1.5; }
 .lc-floor .lc-sq-harm > text { fill: var(--lc-trouble); }
+.lc-sq-culprit > rect { fill: none; stroke: var(--lc-trouble); stroke-width: 2; }
+.lc-sq-culprit > circle { fill: var(--lc-trouble); }
+.lc-sq-culprit > path { stroke: var(--lc-paper); stroke-width: 1.8; }
 .lc-sq-mark > rect { fill: var(--lc-ground); stroke: var(--lc-node); stroke-dasharray: 3 2; }
 .lc-floor .lc-sq-mark > text { fill: var(--lc-node); }
 .lc-sq-mark.lc-sq-wrong > rect { fill: var(--lc-trouble); stroke: none; }

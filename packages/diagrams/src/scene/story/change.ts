@@ -1,5 +1,6 @@
 /** What a reader has done to a run. */
 import type { Turn } from "@lightcone/contract";
+import { effectOf, movesIn } from "@lightcone/contract/moves";
 import type { Staging } from "../staging.ts";
 
 export type { Turn };
@@ -14,13 +15,6 @@ export type Change = {
   /** Whether the run has faults that its game does not allow, such as those added under Inspect. */
   readonly isOutsideRules?: boolean | undefined;
 };
-
-/** The turns that count as moves. */
-export const movesIn = (turns: readonly Turn[]): Turn[] => turns.filter(({ edits }) => edits.length > 0);
-
-/** The time from which a turn is part of the run. A fault on a message has no time of its own. */
-export const effectOf = ({ now, edits }: Turn): number =>
-  edits.every(({ edit }) => "nth" in edit) ? now.micros : Math.floor(now.micros) + 1;
 
 /** The time from which the run differs from the original. */
 export const firstChange = ({ original, turns }: Change): number =>

@@ -1,7 +1,7 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
 import { inOneLanguage, isolated } from "@lightcone/base";
-import type { Execution } from "@lightcone/simulation";
-import { guestPatienceMs, noExceptions, type StoredGoal } from "@lightcone/simulation/parts";
+import { movesIn } from "@lightcone/contract/moves";
+import { guestPatienceMs, type StoredGoal, throwingEvent } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
 import { countdownsAt } from "../../cluster/countdowns.ts";
 import { latestBy } from "../../space-time/moment.ts";
@@ -11,7 +11,7 @@ import { nodeName } from "../../words/message.ts";
 import { brief, readable } from "../../words/visible.ts";
 import { isOfClient, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
-import { type Change, movesIn } from "./change.ts";
+import type { Change } from "./change.ts";
 import { changesOf } from "./event-words.ts";
 import { outcomeOf } from "./outcome.ts";
 import type { Step } from "./steps.ts";
@@ -25,10 +25,6 @@ export function isSettled({ execution, layout }: Staging): boolean {
     Math.round(left / share / 1_000) === guestPatienceMs;
   return timers.every(isEndless) && execution.envelopes.every(({ fate }) => fate !== "pending");
 }
-
-/** The event whose handler threw, if one did. */
-export const throwingEvent = ({ violations }: Execution): number | undefined =>
-  violations.find(({ property }) => property === noExceptions)?.event;
 
 export const exceptionWords = ({ execution, t }: Staging, event: number): string =>
   t("codeFailed", { node: nodeName(execution, execution.events[event]!.node) });

@@ -1,4 +1,5 @@
 /** The kinds of steps that a story is made of. */
+import { effectOf, movesIn } from "@lightcone/contract/moves";
 import type { Execution } from "@lightcone/simulation";
 import { type Appearance, linksOf } from "@lightcone/simulation/parts";
 import { type Instant, instantAfter, instantAt } from "../../cluster/clock.ts";
@@ -9,7 +10,7 @@ import { captionWords } from "../../words/phrases.ts";
 import { brief } from "../../words/visible.ts";
 import { speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
-import { effectOf, movesIn, type Turn } from "./change.ts";
+import type { Turn } from "./change.ts";
 import { changesOf, deedKey, eventChangeWords, eventWords, messageName } from "./event-words.ts";
 import { translatedName } from "../../game/translated-name.ts";
 import { namesOrCount } from "../../words/wording.ts";

@@ -149,6 +149,18 @@ export class LiveRun {
     return () => trace.openCalls.delete(noted);
   }
 
+  /** Notes that a line of an exercise's answer has led to a call. @internal */
+  noteAnswerCall(line: number, request: string): void {
+    const { trace, step } = this.#world;
+    trace?.answerCalls.push({ event: step.event, line, request });
+  }
+
+  /** Notes that a table has no route for the request that it answers in the running event. @internal */
+  noteMissingRoute(): void {
+    const { trace, step } = this.#world;
+    trace?.missingRoutes.add(step.event);
+  }
+
   /** Notes that a program has drawn a random number. */
   noteDraw(node: NodeId): void {
     const world = this.#world;

@@ -1,7 +1,7 @@
 /** Runs in the process that is measured. It asks the questions of "Attack my code", in the order of the page. */
 import { createLibrary } from "@lightcone/cells/library";
 import type { Attack, AttackQuestion, GameQuestion } from "@lightcone/contract";
-import { answerQuestion } from "@lightcone/opponent";
+import { answerQuestion } from "@lightcone/games";
 import { executeChain, type RunRequest } from "@lightcone/cells/runtime";
 import type { Meter, Run } from "@lightcone/simulation";
 import type { Cost } from "../workload.ts";

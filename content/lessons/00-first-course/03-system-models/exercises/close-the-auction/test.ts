@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 import { asynchronous, executionOf, type Run, synchronous, type Timing } from "lightcone/simulation";
 
 type _Delays = Participant["delaysMs"];
@@ -101,23 +101,63 @@ function _droppedSale(own: unknown, sales: readonly _Sale[]): _Flaw | undefined 
   };
 }
 
+function _keepsRules(
+  run: ReturnType<typeof holdAuction>,
+  all: Participant[],
+  deltaMs: number,
+  rules: _Rule[],
+) {
+  const { own, sales } = run.end.nodes[0]!.state!;
+  const hasBids = all.some(({ delaysMs }) => delaysMs !== null);
+  for (const rule of rules) {
+    const flaw = (hasBids && _droppedSale(own, sales)) || rule(sales, all, deltaMs);
+    if (!flaw) continue;
+    const { says, reason, atMs = Infinity } = flaw;
+    const event = executionOf(run).events.findLastIndex(({ node, at }) => node === 0 && at <= 1000 * atMs);
+    return fails(says, { reason, shows: run as Run, event });
+  }
+  return true;
+}
+
 /** Shows the first auction that breaks a rule. */
 function _check(auctions: typeof _bounded, rules: _Rule[]) {
   for (const { timing, deltaMs, all } of auctions) {
     const run = holdAuction(auctioneer, timing, deltaMs, all);
-    if (run.exception) return run;
-    const { own, sales } = run.end.nodes[0]!.state!;
-    const hasBids = all.some(({ delaysMs }) => delaysMs !== null);
-    for (const rule of rules) {
-      const flaw = (hasBids && _droppedSale(own, sales)) || rule(sales, all, deltaMs);
-      if (!flaw) continue;
-      const { says, reason, atMs = Infinity } = flaw;
-      const event = executionOf(run).events.findLastIndex(({ node, at }) => node === 0 && at <= 1000 * atMs);
-      return fails(says, { reason, shows: run as Run, event });
-    }
+    const outcome = run.exception ? run : _keepsRules(run, all, deltaMs, rules);
+    if (outcome !== true) return outcome;
   }
   return true;
 }
+
+const _hold = (timing: Timing, deltaMs: number, all: Participant[], untilMs: number) =>
+  holdAuction(auctioneer, timing, deltaMs, all, untilMs);
+
+/** B always bids. The run is short, because an answer may look for bids every millisecond. */
+function _pickAuction(pick: Picker, timing: Timing, deltaMs: number, slowestMs: number, rules: _Rule[]) {
+  const pickDelay = () => pick.oneOf([slowestMs, pick.integer(1, slowestMs)]);
+  const all = pick.list(1, 25, (place): Participant => ({
+    bidder: String.fromCharCode(66 + place),
+    dollars: pick.integer(1, 1_000_000),
+    delaysMs: place === 0 || pick.oneOf([true, true, true, false]) ? [pickDelay(), pickDelay()] : null,
+  }));
+  return {
+    args: [timing, deltaMs, all, 4 * slowestMs + 2_000] as const,
+    story: `δ is ${deltaMs} ms, and a message takes up to ${slowestMs} ms.`,
+    check: (run: ReturnType<typeof holdAuction>) =>
+      run.exception
+        ? fails("A handler throws an error.", { shows: run as Run })
+        : _keepsRules(run, all, deltaMs, rules),
+  };
+}
+
+function _pickBounded(pick: Picker) {
+  const deltaMs = pick.integer(10, 5_000);
+  const rules = [_sellsOnce, _sellsToBest, _sellsPromptly];
+  return _pickAuction(pick, synchronous({ deltaMs }), deltaMs, deltaMs, rules);
+}
+
+const _pickUnbounded = (pick: Picker) =>
+  _pickAuction(pick, asynchronous(), 50, pick.integer(100, 40_000), [_sellsOnce]);
 
 judge(
   {
@@ -126,6 +166,10 @@ judge(
     "on a synchronous network, A sells as soon as no other bid can come": () =>
       _check(_bounded, [_sellsOnce, _sellsPromptly]),
     "on an asynchronous network, A still sells exactly once": () => _check(_unbounded, [_sellsOnce]),
+    "A sells to the highest bidder in time with other bidders, and with a δ of up to 5 seconds": () =>
+      overInputs(_hold, _pickBounded, { count: 40 }),
+    "A sells exactly once even if the bids are very late": () =>
+      overInputs(_hold, _pickUnbounded, { count: 12 }),
   },
   { stopAtFailure: true },
 );

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 import { executionOf, type Run } from "lightcone/simulation";
 
 /** Negative amounts are withdrawals. */
@@ -49,6 +49,11 @@ function _situation({ balance, limit }: BankDay, earlier: Visit[]) {
   const visits = earlier.map(
     ({ f, dollars }) => `${f === "deposit" ? "deposited" : "withdrawn"} ${asMoney(dollars)}`,
   );
+  if (visits.length > 6) {
+    const change = earlier.reduce(balanceAfter, 0);
+    const sum = `${change > 0 ? "deposited" : "withdrawn"} ${asMoney(Math.abs(change))}`;
+    visits.splice(0, Infinity, `${sum} on balance, in ${earlier.length} visits`);
+  }
   const since = visits.length > 0 ? ` Ann has since ${visits.join(", then ")}.` : "";
   return `The account held ${asMoney(balance)} at the cut, and the limit is ${asMoney(limit)}.${since}`;
 }
@@ -104,26 +109,55 @@ function _wrongBalance(run: _Run, day: BankDay): _Flaw | undefined {
   return { says, reason: "balance", at: Infinity };
 }
 
+function _show(flaw: _Flaw, run: _Run) {
+  // The failure is the step in which the machine or the bank decides, not the one in which Ann hears of it.
+  const event = executionOf(run).events.findLastIndex(
+    ({ kind, node, at }) => kind === "message" && node < run.nodes.length && at <= flaw.at,
+  );
+  return fails(flaw.says, { reason: flaw.reason, shows: run as Run, event });
+}
+
 /** Shows the first day that has a flaw. */
 function _check(flawIn: typeof _wrongDecision) {
   for (const day of _days) {
     const run = runBankDay(cashMachine, day);
     if (run.exception) return run;
     const flaw = flawIn(run, day);
-    if (!flaw) continue;
-    // The failure is the step in which the machine or the bank decides, not the one in which Ann hears of it.
-    const event = executionOf(run).events.findLastIndex(
-      ({ kind, node, at }) => kind === "message" && node < run.nodes.length && at <= flaw.at,
-    );
-    return fails(flaw.says, { reason: flaw.reason, shows: run as Run, event });
+    if (flaw) return _show(flaw, run);
   }
   return true;
+}
+
+/** Ann often asks for all that she may have, or for a dollar more. */
+function _pickDay(pick: Picker) {
+  const balance = pick.integer(1, 100_000);
+  const limit = pick.integer(0, 100_000);
+  let rest = Math.min(balance, limit);
+  const ann = pick.list(1, 120, () => {
+    const dollars = pick.integer(1, 100_000);
+    const amount = pick.oneOf([dollars, -dollars, -rest || 1, -rest - 1]);
+    if (rest + amount >= 0) rest += amount;
+    return amount;
+  });
+  const bob = pick.oneOf<number[]>([[], [-balance], [pick.integer(1, 100_000)]]);
+  const day = { balance, limit, ann: _visits(ann), bob: _visits(bob) };
+  return {
+    args: [day] as const,
+    story: `Ann comes ${ann.length === 1 ? "once" : `${ann.length} times`}.`,
+    check(run: _Run) {
+      if (run.exception) return fails("The machine's code throws an error.", { shows: run as Run });
+      const flaw = _wrongDecision(run, day) ?? _wrongBalance(run, day);
+      return !flaw || _show(flaw, run);
+    },
+  };
 }
 
 judge(
   {
     "the machine accepts exactly the visits that the rules allow": () => _check(_wrongDecision),
     "after the partition, the balance counts the visits on both sides": () => _check(_wrongBalance),
+    "both also hold for other amounts, and for many visits": () =>
+      overInputs((day: BankDay) => runBankDay(cashMachine, day), _pickDay, { count: 50 }),
   },
   { stopAtFailure: true },
 );

@@ -1,4 +1,4 @@
-/** @like wrong-checks-again */
+/** @evidence */
 const receipts = new Map();
 
 async function charge(key: string) {

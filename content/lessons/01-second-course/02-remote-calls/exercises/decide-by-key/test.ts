@@ -1,4 +1,4 @@
-import { judge, overSeeds } from "lightcone/checkers/judge";
+import { judge, overInputs, overSeeds, type Picker } from "lightcone/checkers/judge";
 import { links, simulate, synchronous, systemModel } from "lightcone/simulation";
 
 const _table: readonly Entry[] = [
@@ -30,6 +30,26 @@ const _gets = (client: string, key: string, cents: number, ...right: Decision[])
   return `Under the key “${key}”, the table has ${entries.join(" and ") || "nothing"}. Now ${client} sends this key with ${cents} cents, and you ${action}.`;
 };
 const _every = (...results: (true | string)[]) => results.find((result) => result !== true) ?? true;
+
+/** The decision on a copy of one of many finished payments. */
+function _decideOnCopy(number: number, length: number, cents: number) {
+  const requestOf = (order: number) => ({ client: "shop", key: `order ${order}`, cents });
+  const table = Array.from({ length }, (_, i) =>
+    Object.assign(requestOf(i + 1), { result: `receipt ${i + 1}` }),
+  );
+  return decide(table, requestOf(number));
+}
+
+function _pickCopy(pick: Picker) {
+  const older = pick.integer(0, 12_000);
+  const newer = pick.integer(0, 12_000);
+  const cents = pick.integer(1, 100_000_000);
+  return {
+    args: [older + 1, older + 1 + newer, cents] as const,
+    story: `The table has ${older + 1 + newer} finished payments of ${cents} cents, and decide gets a copy of number ${older + 1}.`,
+    expected: { replay: `receipt ${older + 1}` },
+  };
+}
 
 const _rough = {
   nodes: ["shop", "kiosk", "bank"],
@@ -74,4 +94,6 @@ judge({
     ),
   "no payment is executed twice in 30 runs with lost and repeated messages": () =>
     overSeeds(keyedBank(decide, 150), _rough, { count: 30 }),
+  "a copy also gets its result from a table with thousands of entries": () =>
+    overInputs(_decideOnCopy, _pickCopy, { count: 30 }),
 });

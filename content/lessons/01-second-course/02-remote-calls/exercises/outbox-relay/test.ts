@@ -67,6 +67,18 @@ const _explored = (setting: _Setting) => {
   return fails([...story, property].join(" "), { reason: property });
 };
 
+function _clearsBacklog(length: number) {
+  const rows = Array.from({ length }, (_, i) => ({ id: i + 1, sent: false }));
+  let outbox: _World["outbox"] = { rows, cursor: 0 };
+  for (let id = 1; id <= length; id++) {
+    const picked = nextId(outbox);
+    if (picked !== id)
+      return `Rows 1 to ${length} have committed. The oldest unpublished one is ${id}, but nextId returns ${picked}.`;
+    outbox = afterConfirmation(beforePublishing(outbox, id), id);
+  }
+  return true;
+}
+
 judge({
   "without failures, three rows that commit in order are then published once each, oldest first": () =>
     _explored({ ids: [1, 2, 3], crashes: 0, inOrder: true }),
@@ -100,15 +112,6 @@ judge({
     );
   },
 
-  "a backlog of 30 rows is published completely, oldest first": () => {
-    const rows = Array.from({ length: 30 }, (_, i) => ({ id: i + 1, sent: false }));
-    let outbox: _World["outbox"] = { rows, cursor: 0 };
-    for (const { id } of rows) {
-      const picked = nextId(outbox);
-      if (picked !== id)
-        return `Rows 1 to 30 have committed. The oldest unpublished one is ${id}, but nextId returns ${picked}.`;
-      outbox = afterConfirmation(beforePublishing(outbox, id), id);
-    }
-    return true;
-  },
+  "a backlog of 30 rows is published completely, oldest first": () => _clearsBacklog(30),
+  "so is a backlog of 1,200 rows": () => _clearsBacklog(1_200),
 });

@@ -1,4 +1,4 @@
-import { judge } from "lightcone/checkers/judge";
+import { judge, overInputs, type Picker } from "lightcone/checkers/judge";
 
 const _results = ["ok", "invalid", "refused", "timeout", "reset"] as const;
 type _Attempts = readonly (typeof _results)[number][];
@@ -20,6 +20,19 @@ const _all = (lists: readonly _Attempts[], expected: string) => {
   const wrong = lists.find((list) => outcomeOf([...list]) !== expected);
   return !wrong || `For the attempts [${wrong.join(", ")}], you return "${outcomeOf([...wrong])}".`;
 };
+
+/** Many attempts that certainly failed, and one that decides. */
+function _pickAttempts(pick: Picker) {
+  const failures = () => pick.list(0, 150, () => pick.oneOf(["refused", "invalid"]));
+  const [decisive, expected] = pick.oneOf([
+    ["timeout", "unknown"],
+    ["reset", "unknown"],
+    ["invalid", "failed"],
+    ["ok", "succeeded"],
+  ]);
+  const attempts: _Attempts = [...failures(), decisive, ...(decisive === "ok" ? [] : failures())];
+  return { args: [attempts] as const, expected };
+}
 
 judge({
   "a call has succeeded if one of its attempts has": () =>
@@ -44,4 +57,5 @@ judge({
     ),
   "an uncertain attempt leaves the outcome unknown, with or without rejected requests": () =>
     _all(_open, "unknown"),
+  "the outcome is also right after many attempts": () => overInputs(outcomeOf, _pickAttempts),
 });

@@ -23,6 +23,8 @@ type _Day = {
   /** At these times, the proxy passes each request on, but answers 504 at once. */
   proxyOutages?: readonly Pick<Strike, "atMs" | "forMs">[];
   faults?: Fault[];
+  /** After this many events, the shop counts as stuck. */
+  events?: number;
 };
 
 const _bank =
@@ -94,7 +96,7 @@ function _caption({ node, message, sent: [next], before, state }: SceneEvent<Par
 }
 
 function _play(day: _Day) {
-  const { orders = [7], faults = [] } = day;
+  const { orders = [7], faults = [], events = 6_000 } = day;
   const shop: Service = async ({ report }) => {
     const results: string[] = [];
     for (const id of orders) {
@@ -124,7 +126,7 @@ function _play(day: _Day) {
     faults,
     seed: privateSeed(1),
     // The task sets no deadline, so a long backoff is fine.
-    until: { timeMs: 86_400_000, events: 6_000 },
+    until: { timeMs: 86_400_000, events },
   });
 }
 
@@ -181,6 +183,17 @@ function _settles(...days: _Day[]) {
   return true;
 }
 
+function _keepsPace(run: _Run, situation: string, reason?: string) {
+  const { mostPerSecond = 0 } = atEnd(run, "bank");
+  return (
+    mostPerSecond <= 20 ||
+    fails(
+      `While ${situation}, the bank gets ${mostPerSecond} requests in one second, but only 20 are allowed.`,
+      { ..._shownWhen(run, (bank) => bank.mostPerSecond === mostPerSecond), ...(reason && { reason }) },
+    )
+  );
+}
+
 const _busyDays: Record<string, _Day> = {
   // After its restart, the shop meets its own running payment, however long its timeout is.
   "the payment is running": {
@@ -189,6 +202,13 @@ const _busyDays: Record<string, _Day> = {
   },
   "the proxy answers 504": { proxyOutages: [{ atMs: 0, forMs: 2000 }] },
   "no reply gets through": { silentUntilMs: 2000 },
+};
+
+/** The events are enough for 20 requests per second. */
+const _longDays: Record<string, _Day> = {
+  "the proxy answers 504": { proxyOutages: [{ atMs: 0, forMs: 130_000 }], events: 20_000 },
+  "the payment is running": { ..._busyDays["the payment is running"], takesMs: 70_000, events: 12_000 },
+  "no request gets through": { faults: [clog("shop", "bank", { atMs: 0, forMs: 610_000 })], events: 50_000 },
 };
 
 const _slowDay = (seed: number): _Day => ({ takesMs: 400, isDeclined: seed % 3 === 0 });
@@ -210,13 +230,8 @@ judge({
     _settles({ silentUntilMs: 10_000 }, { silentUntilMs: 10_000, isDeclined: true }),
   "the shop sends at most 20 requests per second": () => {
     for (const [situation, day] of Object.entries(_busyDays)) {
-      const run = _play(day);
-      const { mostPerSecond = 0 } = atEnd(run, "bank");
-      if (mostPerSecond > 20)
-        return fails(
-          `While ${situation}, the bank gets ${mostPerSecond} requests in one second, but only 20 are allowed.`,
-          _shownWhen(run, (bank) => bank.mostPerSecond === mostPerSecond),
-        );
+      const outcome = _keepsPace(_play(day), situation);
+      if (outcome !== true) return outcome;
     }
     return true;
   },
@@ -237,4 +252,14 @@ judge({
         _play({ ..._slowDay(seed), faults, proxyOutages: strikes.filter(({ kind }) => kind === "proxy") }),
       check: (run, { seed }) => _isSettled(run, _slowDay(seed)),
     }),
+  "the shop keeps asking for minutes if it must, and never too often": () => {
+    for (const [situation, day] of Object.entries(_longDays)) {
+      const run = _play(day);
+      const outcome = [_keepsPace(run, situation, "too often"), _isSettled(run, day)].find(
+        (one) => one !== true,
+      );
+      if (outcome) return outcome;
+    }
+    return true;
+  },
 });

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 
 const _check = (pool: Pool) => {
   const timeoutMs = longestTimeoutMs(pool);
@@ -23,6 +23,28 @@ const _other = (pool: Pool) => {
   );
 };
 
+/** Picks a timeout first, and gives the pool the threads for it. */
+function _pickPool(pick: Picker) {
+  const perSecond = pick.integer(1, 100_000);
+  const normalMs = pick.integer(1, 5_000);
+  const stuckShare = pick.integer(1, 1_000) / 1_000;
+  const busyWith = (timeoutMs: number) =>
+    (perSecond * (stuckShare * timeoutMs + (1 - stuckShare) * normalMs)) / 1_000;
+  const busy = busyWith(normalMs + pick.integer(1_000, 3_600_000));
+  // In a smaller pool, an answer that rounds to whole threads would miss the mark.
+  const threads = Math.max(100, Math.ceil(busy / 0.8));
+  return {
+    args: [{ threads, perSecond, normalMs, stuckShare }] as const,
+    check(timeoutMs: number) {
+      const share = busyWith(timeoutMs) / threads;
+      return (
+        (share >= 0.76 && share <= 0.84) ||
+        `The requests then need ${Math.round(100 * share)}% of the threads.`
+      );
+    },
+  };
+}
+
 judge({
   "about 80% of the threads are busy in the pool of the lesson": () =>
     _check({ threads: 1_000, perSecond: 1_000, normalMs: 100, stuckShare: 0.05 }),
@@ -35,4 +57,6 @@ judge({
 
   "about 80% are busy in a large pool in which few requests get stuck": () =>
     _other({ threads: 2_000, perSecond: 1_000, normalMs: 10, stuckShare: 0.04 }),
+
+  "about 80% are busy in pools of many other sizes": () => overInputs(longestTimeoutMs, _pickPool),
 });

@@ -99,7 +99,8 @@ function _recovers(freezeAtMs: number) {
 
 judge(
   {
-    "every customer is served if one query in 25 is lost": () => _survivesLosses(0, 600, []),
+    "every customer is served for five minutes if one query in 25 is lost": () =>
+      _survivesLosses(0, 2_400, []),
     "a minute after a freeze, every customer is served again": () => _recovers(5_000),
     "this also holds if the freeze comes after five quiet minutes": () => _recovers(300_000),
     "after the freeze, the shop still copes with lost queries": () =>

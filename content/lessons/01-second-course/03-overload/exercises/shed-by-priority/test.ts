@@ -1,4 +1,4 @@
-import { judge } from "lightcone/checkers/judge";
+import { judge, overInputs, type Picker } from "lightcone/checkers/judge";
 
 type _Size = { capacity: number; timeoutMs: number };
 
@@ -34,6 +34,14 @@ const _critical = (size: _Size) => {
   return share >= 0.99 || `Only ${Math.floor(100 * share)}% of the critical requests are answered in time.`;
 };
 
+/** The last request of a burst that the server can clear in a third of the timeout. */
+function _pickBurst(pick: Picker) {
+  const timeoutMs = pick.integer(150, 60_000);
+  const capacity = pick.integer(Math.ceil(60_000 / timeoutMs), 100_000);
+  const waiting = pick.integer(0, Math.floor((capacity * timeoutMs) / 3_000) - 1);
+  return { args: [pick.oneOf([false, true]), { waiting, capacity, timeoutMs }] as const, expected: true };
+}
+
 const _usual = { capacity: 100, timeoutMs: 1_000 };
 
 judge({
@@ -57,4 +65,6 @@ judge({
     }
     return true;
   },
+
+  "much larger servers also accept a short burst": () => overInputs(admits, _pickBurst),
 });

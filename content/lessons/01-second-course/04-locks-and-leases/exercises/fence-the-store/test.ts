@@ -16,14 +16,18 @@ function _after(...requests: Access[]) {
 const _read = (token: number): Access => ({ type: "Read", token });
 const _write = (token: number, count: number): Access => ({ type: "Write", token, count });
 
-/** Holders read in any order, and then one of them writes. */
+/** Holders read in any order, and some write at once. Then one of them writes. */
 function _manyHolders(pick: Picker) {
   let latest = 0;
-  const tokens = pick.shuffled(pick.list(1, 12, () => (latest += pick.integer(1, 100))));
+  const tokens = pick.shuffled(pick.list(1, 12, () => (latest += pick.integer(1, 1_000_000))));
   const writer = pick.oneOf([latest, pick.oneOf(tokens)]);
+  const earlier = tokens.flatMap((token) =>
+    pick.oneOf([false, true]) ? [_read(token), _write(token, 1)] : [_read(token)],
+  );
+  const steps = earlier.map(({ type, token }) => `${token} ${type === "Read" ? "reads" : "writes"}`);
   return {
-    args: [...tokens.map(_read), _write(writer, 1)],
-    story: `Reads arrive with the tokens ${tokens.join(", ")}, and then a write with token ${writer}.`,
+    args: [...earlier, _write(writer, 1)],
+    story: `Token ${steps.join(", ")}, and then a write with token ${writer} arrives.`,
     check: ({ isAccepted }: ReturnType<typeof _after>) =>
       isAccepted === (writer === latest) || `The store ${isAccepted ? "accepts" : "refuses"} the write.`,
   };

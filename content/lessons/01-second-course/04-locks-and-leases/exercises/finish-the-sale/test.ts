@@ -21,14 +21,14 @@ type _Run = ReturnType<typeof boxOffice>;
 let _calm: _Run | undefined;
 
 /** The task sets no deadline, so these runs last longer than those of the lesson. */
-function _play(faults: Fault[]) {
+function _play(faults: Fault[], events = 1_000) {
   _calm ??= boxOffice(sellUntilSaved, _store, []);
   const { protocol, names, options } = _calm;
   return simulate(protocol as Protocol<unknown, { type: string }, string>, {
     nodes: names,
     model: options.model,
     faults,
-    until: { timeMs: 600_000, events: 1_000 },
+    until: { timeMs: 86_400_000, events },
   }) as _Run;
 }
 
@@ -77,6 +77,7 @@ function _hasSoldBoth(run: _Run, withinMs = Infinity) {
       `Ann and Bob sell one ticket each, but the count ends up at ${JSON.stringify(count)}.`,
       firstWith("count", count),
     );
+  if (withinMs === Infinity) return true;
 
   const done = _worldsOf(run).findIndex(
     (world) => world.nodes.filter(({ state }) => state?.sold).length >= 2,
@@ -111,7 +112,7 @@ judge({
   "without a stall, both sales are done within 300 ms": () => _sellsBoth([], 300),
 
   "a worker that stalls between its read and its write finishes its sale": () =>
-    _firstFailure([100, 200, 300, 600].map((forMs) => _stallsOn(1, forMs))),
+    _firstFailure([100, 200, 300, 600, 3_600_000].map((forMs) => _stallsOn(1, forMs))),
 
   "a worker that stalls before its read finishes its sale": () =>
     _firstFailure([200, 250, 600].map((forMs) => pause("Ann", { atMs: 15, forMs }))),
@@ -152,5 +153,11 @@ judge({
         event: worlds.indexOf(later),
       })
     );
+  },
+
+  "both workers finish although each stalls more than a hundred times": () => {
+    const stalls = Array.from({ length: 210 }, (_, index) => _stallsOn(index + 1, 300));
+    const run = _play(stalls, 10_000);
+    return run.violations.length > 0 ? run : _hasSoldBoth(run);
   },
 });

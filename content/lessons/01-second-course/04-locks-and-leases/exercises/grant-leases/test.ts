@@ -226,6 +226,9 @@ judge(
         run: ({ faults, seed }) => _simulate({ asks: _all, faults }, seed),
         check: _isSafe,
       }),
+
+    "tokens still grow after hundreds of turns": () =>
+      _playAll([{ asks: Array.from({ length: 300 }, (_, i) => ["ABC"[i % 3]!, 1 + 1250 * i]) }]),
   },
   { stopAtFailure: true },
 );

@@ -49,9 +49,18 @@ const _picture: PictureOptions<ServiceState> & {
   },
 };
 
+/** Fields of which version 2 has never heard. */
+const _otherFields = {
+  allergy: "peanuts",
+  coupon: "",
+  isGift: false,
+  driver: null,
+  dishes: [{ name: "soup", price: 5 }],
+};
+
 /** Versions set prices one after another, and then one reads. The order starts as version 1 has stored it. */
 function _play(writes: readonly (readonly [_Name, number])[], reader: _Name) {
-  const database = databaseWith({ price: 5, allergy: "peanuts" });
+  const database = databaseWith({ price: 5, ..._otherFields });
   const steps = [
     ...writes.map(([at, euros]) => ({ at, operation: { f: "set", euros } })),
     { at: reader, operation: { f: "get" } },
@@ -160,10 +169,16 @@ judge({
   "that also holds if version 1 makes the order free": () => _reads("v2", ["v2", 12], ["v1", 0]),
   "version 3 gets a whole number of cents for 19.99 euros": () => _reads("v3", ["v2", 19.99]),
   "version 2 keeps the other fields": () => {
-    const lost = _saves.map((writes) => _play(writes, "v2")).find(({ row }) => row.allergy !== "peanuts");
-    return (
-      !lost || fails("Version 2 sets a price, and wipes Ann's allergy from the order.", { shows: lost.run })
-    );
+    const plays = _saves.map((writes) => _play(writes, "v2"));
+    for (const [field, value] of Object.entries(_otherFields)) {
+      const lost = plays.find(({ row }) => JSON.stringify(row[field]) !== JSON.stringify(value));
+      if (!lost) continue;
+      if (field === "allergy")
+        return fails("Version 2 sets a price, and wipes Ann's allergy from the order.", { shows: lost.run });
+      const says = `The order also has the field ${field}: ${JSON.stringify(value)}. Version 2 sets a price, and that field doesn't survive.`;
+      return fails(says, { reason: "unknown field", shows: lost.run });
+    }
+    return true;
   },
   "prices of all sizes pass between the versions unchanged": () =>
     _every(

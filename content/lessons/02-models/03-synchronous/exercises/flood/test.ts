@@ -8,7 +8,7 @@ import {
   runPattern,
 } from "lightcone/protocols/flood-set";
 
-const _cluster = [..."ABCDEFGHIJKLM"];
+const _cluster = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
 
 const _flood = (inputs: readonly number[], f: number) => ({
   ...floodSetRounds({ inputs, f, rounds: howMany(f) }),
@@ -80,7 +80,7 @@ function _areEnough(rounds: number, f: number) {
   );
 }
 
-const _faultLimits = [1, 2, 3, 0, 4, 11];
+const _faultLimits = [1, 2, 3, 0, 4, 11, 24];
 
 judge({
   "all nodes make the same decision if any one of four crashes, at any time": () => _isAlike(_worst(1)),
@@ -103,7 +103,7 @@ judge({
     );
   },
 
-  "the rounds are enough for any number of crashes": () => {
+  "the rounds are enough for other numbers of crashes, up to 24": () => {
     const f = _faultLimits.find((limit) => !_areEnough(howMany(limit), limit));
     return (
       f === undefined ||

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { simulate } from "lightcone/simulation";
 
 const _networks = [
@@ -47,4 +47,13 @@ judge({
   },
   "with equal clocks, a round wastes no time": () => _isShort(_networks.slice(0, 1)),
   "with different clocks, a round wastes no time": () => _isShort(_networks.slice(1)),
+  "the round is also right on much faster and much slower networks": () =>
+    overInputs(roundLength, (pick) => {
+      const network = { deltaMs: pick.integer(1, 2_400_000) / 4, skewMs: pick.integer(0, 2_400_000) / 4 };
+      const { deltaMs, skewMs } = network;
+      return {
+        args: [deltaMs, skewMs],
+        check: (roundMs) => (roundMs >= deltaMs + skewMs ? _isShort([network]) : "A message can be late."),
+      };
+    }),
 });

@@ -1,4 +1,4 @@
-import { fails, judge, privateSeed } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker, privateSeed } from "lightcone/checkers/judge";
 import {
   adjacency,
   asynchronous,
@@ -69,11 +69,28 @@ function _askEverywhere(cables: string[]) {
   return true;
 }
 
+/** Each further sensor is linked to an earlier one. */
+function _pickTree(pick: Picker) {
+  const names = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+  const isBushy = pick.oneOf([true, false]);
+  const cables = pick.list(1, names.length - 1, (last) => {
+    const steps = pick.integer(0, last);
+    return names[isBushy ? steps : last - steps]! + names[last + 1]!;
+  });
+  return {
+    args: [cables, pick.integer(1, 1_000)] as const,
+    story: `The links are ${cables.map((cable) => [...cable].join("–")).join(", ")}.`,
+    check: (outcome: ReturnType<typeof _count>) => outcome,
+  };
+}
+
 judge(
   {
     "the total is right with two sensors": () => _askEverywhere(["AB"]),
     "the total is right with sensors in a row": () => _askEverywhere(["AB", "BC", "CD"]),
     "the total is right in a tree with branches": () => _askEverywhere(["AB", "BC", "BD", "BE", "EF"]),
+    "the total is right in other trees, with up to 52 sensors": () =>
+      overInputs(_count, _pickTree, { count: 60 }),
   },
   { stopAtFailure: true },
 );

@@ -1,17 +1,18 @@
-import { fails, judge, privateSeed } from "lightcone/checkers/judge";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs, type Picker, privateSeed } from "lightcone/checkers/judge";
 import {
   adjacency,
   asynchronous,
   delay,
   executionOf,
   type Fault,
+  Mistake,
   type Run,
   scripted,
   simulate,
   systemModel,
 } from "lightcone/simulation";
 
-const _maxEvents = 3000;
 const _hourMs = 3_600_000;
 
 /** The event in which the client gets its answer, if it does. */
@@ -22,8 +23,8 @@ function _answerIn(run: Run) {
   return event < 0 ? undefined : event;
 }
 
-/** Asks for the total in one garage. Each cable, such as "AB", links two sensors. */
-function _count(cables: string[], seed: number, faults: Fault[]) {
+/** Each cable, such as "AB", links two sensors. */
+function _build(cables: string[], seed: number) {
   const nodes = [...new Set(["A", ...cables.join("")])].sort();
   const neighborsOf = (node: string) =>
     nodes.filter((other) => cables.includes(node + other) || cables.includes(other + node));
@@ -31,27 +32,36 @@ function _count(cables: string[], seed: number, faults: Fault[]) {
   const cars = nodes.map((_, level) => ((seed + level) % 4) * (seed + 2));
   const total = cars.reduce((sum, count) => sum + count);
   const asked = nodes[seed % nodes.length]!;
-  const run = simulate(sensor(cars[0]!), {
+  const options = {
     nodes,
-    seed: privateSeed(seed),
     versions: Object.fromEntries(nodes.map((node, level) => [node, sensor(cars[level]!)])),
     model: systemModel({
       timing: asynchronous(),
       topology: adjacency(Object.fromEntries(nodes.map((node) => [node, neighborsOf(node)]))),
     }),
-    faults,
     workload: scripted([{ client: "client", at: asked, atMs: 1, operation: { f: "total" } }], {
       patienceMs: 24 * _hourMs,
     }),
-    until: { timeMs: 23 * _hourMs, events: _maxEvents },
+  };
+  return { nodes, cars, total, asked, options };
+}
+
+/** Asks for the total in one garage. */
+function _count(cables: string[], seed: number, faults: Fault[], maxEvents = 3_000) {
+  const { nodes, cars, total, asked, options } = _build(cables, seed);
+  const run = simulate(sensor(cars[0]!), {
+    ...options,
+    seed: privateSeed(seed),
+    faults,
+    until: { timeMs: 23 * _hourMs, events: maxEvents },
   });
 
   const answer = run.history.find(({ kind }) => kind === "ok");
   const levels = nodes.map((node, level) => `${node} has ${cars[level]}`).join(", ");
   const question = `The client asks ${asked}, ${cables.length > 0 ? `one of ${nodes.length} sensors` : "the only sensor"}`;
-  if (run.metrics.events >= _maxEvents)
+  if (run.metrics.events >= maxEvents)
     return fails(
-      `${question}, and the garage doesn't come to rest: it's still busy after ${_maxEvents} events.`,
+      `${question}, and the garage doesn't come to rest: it's still busy after ${maxEvents} events.`,
       {
         reason: "endless",
         shows: run,
@@ -110,6 +120,43 @@ const _severalLate = (cables: string[], seed: number) =>
     return [delay(one!, other!, { nth, forMs: _hourMs }), delay(other!, one!, { nth, forMs: _hourMs / 2 })];
   });
 
+/** A tree, with up to three more cables. They can multiply the messages of an answer that floods the garage. */
+function _pickGarage(pick: Picker) {
+  const names = [..."ABCDEF"];
+  const pickCable = (last: number) => pick.oneOf(names.slice(0, last + 1)) + names[last + 1]!;
+  const tree = Array.from({ length: pick.oneOf([2, 3, 4, 5, 5]) }, (_, last) => pickCable(last));
+  const others = pick.list(0, 3, () => pickCable(pick.oneOf([...tree.keys()])));
+  const cables = [...new Set([...tree, ...others])];
+  return {
+    args: [cables, pick.integer(1, 1_000), [], 30_000] as [string[], number, Fault[], number],
+    story: `The links are ${cables.map((cable) => [...cable].join("–")).join(", ")}.`,
+    check: (outcome: ReturnType<typeof _count>) => outcome,
+  };
+}
+
+/**
+ * Looks for an order of events with a wrong total. The runs above have shown that the client gets an answer. They
+ * also have to do for an answer with too many states, or with variables outside its state, which `explore` refuses.
+ */
+function _searchOrders(cables: string[]) {
+  const { cars, total, options } = _build(cables, 4);
+  try {
+    const exploration = explore(sensor(cars[0]!), {
+      ...options,
+      history: {
+        [`the client is told the total, which is ${total}`]: (history) =>
+          history.every(({ kind, result }) => kind !== "ok" || result === total),
+      },
+      bounds: { timeouts: 3, clockReadingsMs: [0] },
+      limits: { states: 3_000 },
+    });
+    return exploration.verdict.kind !== "illegal" || exploration;
+  } catch (error) {
+    if (error instanceof Mistake) return true;
+    throw error;
+  }
+}
+
 judge(
   {
     "the total is right in garages without a cycle": () => _countAll(_trees),
@@ -118,6 +165,14 @@ judge(
     "a sensor without neighbors answers by itself": () => _countAll([[]]),
     "the total is right if several messages are very late": () =>
       _countAll([..._trees, ..._cycles], _severalLate),
+    "the total is right in other garages": () => overInputs(_count, _pickGarage, { count: 60 }),
+    "a search through the orders of events in two small garages finds no wrong total": () =>
+      [
+        ["AB", "BC", "CA"],
+        ["AB", "BC", "CA", "CD"],
+      ]
+        .map(_searchOrders)
+        .find((outcome) => outcome !== true) ?? true,
   },
   { stopAtFailure: true },
 );

@@ -47,6 +47,7 @@ type _Case = {
   story?: { fromMs: number; text: string };
   cutAtMs?: number;
   settledMs?: number;
+  endMs?: number;
   model?: typeof _model;
 };
 
@@ -61,10 +62,17 @@ function _suspectsAt(run: Run, watcher: NodeId, suspect: NodeId, limit: number) 
 }
 
 function _problemIn(
-  { nodes, faults, story, cutAtMs = Infinity, settledMs = 0, model = _model }: _Case,
+  {
+    nodes,
+    faults,
+    story,
+    cutAtMs = Infinity,
+    settledMs = 0,
+    endMs = Math.max(3500, settledMs + 700),
+    model = _model,
+  }: _Case,
   seed: number,
 ) {
-  const endMs = Math.max(3500, settledMs + 700);
   const events = Math.ceil(6 * endMs);
   const runUntil = (timeMs: number) =>
     simulate(watchdog, { nodes, model, faults, seed: privateSeed(seed), until: { timeMs, events } });
@@ -158,6 +166,21 @@ const _cutOff = (nodes: NodeId[], node: NodeId, atMs: number, forMs: number): _C
   settledMs: atMs + forMs + 1000,
 });
 
+/** Runs last for ten minutes, unless the detector is so busy that this would take too long to simulate. */
+function _longRuns(): _Case[] {
+  const { metrics } = simulate(watchdog, {
+    nodes: _trio,
+    model: _model,
+    until: { timeMs: 600_000, events: 10_000 },
+  });
+  const longMs = Math.max(13_000, Math.ceil(metrics.endedAt / 1000));
+  return [
+    _cutOff(_trio, "C", 1100, longMs),
+    { nodes: _trio, ..._crash("A", 700), settledMs: 1700, endMs: longMs },
+    { nodes: _trio, ..._crash("B", longMs), settledMs: longMs + 1000 },
+  ];
+}
+
 judge(
   {
     "without faults, nobody is suspected and the traffic stays within the limit": () =>
@@ -181,7 +204,7 @@ judge(
         _cutOff(_trio, "A", 0, 700),
         _cutOff(_trio, "B", 2100, 13_000),
       ]),
-    "all this holds at the worst moments, with the worst delays, and in long runs": () =>
+    "all this holds at the worst moments and with the worst delays": () =>
       _check([
         ..._crashesAfterSending(),
         { nodes: _trio, model: _erratic, ..._crash("C", 12_001), settledMs: 13_001 },
@@ -192,6 +215,7 @@ judge(
           settledMs: 12_000,
         },
       ]),
+    "the rules still hold after a long time, and after a long outage": () => _check(_longRuns()),
   },
   { stopAtFailure: true },
 );

@@ -1,4 +1,4 @@
-import { judge, overSeeds } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, overSeeds } from "lightcone/checkers/judge";
 import {
   anyScript,
   bracha,
@@ -57,6 +57,30 @@ const _anyTraitor = (seed: number) => {
 /** Two traitors among seven nodes, including the sender. They tell different nodes different values. */
 const _twoStories = speaker(twoFaced({ 1: ["C", "D"], 2: ["E", "F", "G"] }));
 
+const _thresholds = (n: number, f: number) => ({ enough: enough(n, f), some: some(f), many: many(f) });
+
+/** Large clusters are too slow to simulate, so this counts what the traitors could do in one. */
+function _flawOf(n: number, f: number, thresholds: ReturnType<typeof _thresholds>) {
+  const echoes = Math.ceil(thresholds.enough);
+  const toJoin = Math.ceil(thresholds.some);
+  const toDeliver = Math.ceil(thresholds.many);
+  if (!(Math.max(echoes, toDeliver) <= n - f))
+    return fails(`If the traitors stay silent, only ${n - f} nodes speak, and nobody delivers.`, {
+      reason: "silence",
+    });
+  if (2 * echoes - n <= f)
+    return fails("Two values can both get enough echoes, because each traitor may echo both.", {
+      reason: "split",
+    });
+  if (!(toJoin > f)) return fails("The traitors alone can make a correct node ready.", { reason: "lure" });
+  return (
+    toDeliver - f >= toJoin ||
+    fails("A node can deliver while too few correct nodes are ready to make the others follow.", {
+      reason: "alone",
+    })
+  );
+}
+
 judge({
   "a silent node does not prevent the others from delivering": () =>
     simulate(_broadcast(1), { nodes: 4, model: noClocks(1), until: _until, byzantine: { D: speaker([]) } }),
@@ -83,4 +107,14 @@ judge({
       { nodes: 7, model: noClocks(2), until: _until, byzantine: { A: _twoStories, B: _twoStories } },
       { count: 10 },
     ),
+  "the thresholds also work for up to 100 traitors among 3f + 1 nodes": () =>
+    overInputs(_thresholds, (pick) => {
+      const f = pick.integer(1, 100);
+      const n = 3 * f + 1;
+      return {
+        args: [n, f],
+        story: `For f = ${f} and n = ${n}, enough is ${enough(n, f)}, some is ${some(f)}, and many is ${many(f)}.`,
+        check: (thresholds) => _flawOf(n, f, thresholds),
+      };
+    }),
 });

@@ -103,15 +103,18 @@ judge({
       )
     );
   },
-  "each payment is charged once, however many payments and attempts there are": () =>
+  "each of up to 150 payments is charged once, whichever attempt repeats it": () =>
     overInputs(_chargedAfter, (pick) => {
       const count = pick.integer(1, 150);
       const repeated = pick.integer(0, count - 1);
-      const attempt = pick.integer(1, 20);
+      const attempt = pick.integer(1, 100_000);
       return {
         args: [count, repeated, attempt],
         story: `The bank gets payments 0 to ${count - 1}, of one cent each, and then attempt ${attempt} of payment ${repeated}.`,
         check: (charged) => charged === count || `It charges ${charged} cents instead of ${count}.`,
       };
     }),
+  "a copy of a call that arrives 2,500 payments later is not charged": () =>
+    _chargedAfter(2_501, 0, 2) === 2_501 ||
+    "The bank gets payments 0 to 2,500, of one cent each, and then a copy of payment 0. It doesn't charge each of them exactly once.",
 });

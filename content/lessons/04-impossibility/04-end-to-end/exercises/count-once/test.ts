@@ -36,7 +36,7 @@ judge({
   "in 50 executions with lost messages, all jobs are eventually finished": () =>
     overSeeds(_queue, { nodes: anyCrash.nodes, model: _lossy }, { count: 50 }),
 
-  "the count is right after many jobs and late repetitions": () =>
+  "the count is right if up to 40 jobs arrive in any order, and one is repeated": () =>
     overInputs(_countOf, (pick) => {
       const jobs = pick.list(1, 40, (place) => place + pick.integer(1, 200));
       const ids = [...jobs, pick.oneOf(jobs)];
@@ -47,4 +47,18 @@ judge({
         check: (count) => count === size || `Its count is ${count} instead of ${size}.`,
       };
     }),
+  "a job is counted once, even if it is repeated up to 1,200 jobs later": () =>
+    overInputs(
+      _countOf,
+      (pick) => {
+        const jobs = pick.integer(1, 1_200);
+        const repeated = pick.integer(1, jobs);
+        return {
+          args: [[...Array.from({ length: jobs }, (_, place) => place + 1), repeated]],
+          story: `The worker gets the jobs 1 to ${jobs}, and then job ${repeated} again.`,
+          check: (count) => count === jobs || `Its count is ${count} instead of ${jobs}.`,
+        };
+      },
+      { count: 60 },
+    ),
 });

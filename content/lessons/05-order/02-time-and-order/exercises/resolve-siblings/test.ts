@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 import { isWithin, merged, type Vector } from "lightcone/protocols/logical-clocks";
 
 const _replicas = ["A", "B", "C", "D"];
@@ -38,6 +38,31 @@ const _cases = _conflicts.flatMap((vectors) =>
     return { siblings, replica, version, seen, text };
   }),
 );
+
+/** Each sibling is the latest edit of another replica, so none of them includes the others. */
+function _anyConflict(pick: Picker) {
+  const names = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"].slice(0, pick.integer(1, 26));
+  const seen: Vector = Object.fromEntries(names.map((name) => [name, pick.integer(1, 1_000_000)]));
+  const authors = pick.shuffled(names).slice(0, pick.integer(1, names.length));
+  const siblings = authors.map((author) => {
+    const counts = names.map((name) => {
+      const isUnseen = name !== author && authors.includes(name);
+      return [name, isUnseen ? pick.integer(0, seen[name]! - 1) : seen[name]!] as const;
+    });
+    const vector = Object.fromEntries(counts.filter(([, count]) => count > 0));
+    return { place: pick.oneOf(["Oslo", "Rome", "Bern"]), vector };
+  });
+  const replica = pick.oneOf(names);
+
+  function check({ vector }: Version) {
+    const left = siblings.find((sibling) => !isWithin(sibling.vector, vector));
+    if (left) return `It leaves out the sibling ${_written(left.vector)}.`;
+    const other = names.find((name) => name !== replica && vector[name]! > seen[name]!);
+    if (other) return `That would wipe out the next edit at ${other}, which the user has not seen.`;
+    return !isWithin(vector, seen) || "None of its counters goes beyond what the user has seen.";
+  }
+  return { args: [siblings, replica, "Riga"] as [Version[], string, string], check };
+}
 
 judge({
   "the new version includes every sibling": () => {
@@ -79,4 +104,6 @@ judge({
       `After an edit at ${wrong.replica}, your counter for it is ${wrong.version.vector[wrong.replica]}. It must be a whole number, and a missing counter starts at 0.`
     );
   },
+  "all this holds with up to 26 replicas and siblings, and after many edits": () =>
+    overInputs(resolve, _anyConflict),
 });

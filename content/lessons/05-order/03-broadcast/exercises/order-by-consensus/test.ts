@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { defineProtocol, simulate } from "lightcone/simulation";
 
 const _script = { Ann: ["red", "blue"], Bob: ["green"], Cem: ["dark red"] };
@@ -71,6 +71,26 @@ function _disagreement(phone: number, screens: Texts[]) {
   return `The phones disagree about the order: post ${place + 1} is “${own[place]}” for ${friends[phone]}, but “${screens[other]![place]}” for ${friends[other]}.`;
 }
 
+const _numbered = (length: number) => Array.from({ length }, (_, i) => `post ${i + 1}`);
+
+/** The final screen of a phone that shows some posts, has stored more, and wins every instance. */
+function _continue(shown: number, added: number) {
+  const stored = _numbered(shown + added);
+  let screen: Texts = _numbered(shown);
+  for (let instance = 0; instance <= added && screen.length <= stored.length; instance++) {
+    const batch = propose([...stored], screen);
+    if (batch.length === 0) break;
+    screen = decide([...stored], screen, batch);
+  }
+  return screen;
+}
+
+function _showsOnce(posts: number, screen: Texts) {
+  const copies = Map.groupBy(screen, (text) => text);
+  const wrong = _numbered(posts).find((text) => copies.get(text)?.length !== 1);
+  return wrong === undefined || `It shows "${wrong}" ${copies.get(wrong)?.length ?? 0} times.`;
+}
+
 judge({
   "in a short conversation, each post is delivered at most once, and nothing else is": () =>
     _keeps("each post is delivered at most once, and nothing else is", _extraPost),
@@ -99,20 +119,25 @@ judge({
     );
   },
 
-  "a long conversation is delivered once": () => {
-    const stored = Array.from({ length: 120 }, (_, i) => `post ${i + 1}`);
-    let screen: Texts = [];
-    for (let instance = 0; instance <= stored.length; instance++) {
-      const batch = propose([...stored], screen);
-      if (batch.length === 0) break;
-      screen = decide([...stored], screen, batch);
-      if (screen.length > stored.length) break;
-    }
-    const story = `A phone has stored ${stored.length} posts, and each batch that it proposes is decided.`;
-    for (const text of stored) {
-      const { length } = screen.filter((shown) => shown === text);
-      if (length !== 1) return `${story} It shows "${text}" ${length} times.`;
-    }
-    return true;
+  "a conversation of 120 posts is delivered once": () => {
+    const verdict = _showsOnce(120, _continue(0, 120));
+    return (
+      verdict === true ||
+      `A phone has stored 120 posts, and each batch that it proposes is decided. ${verdict}`
+    );
   },
+  "new posts are delivered once, even if the screen already shows up to 1,200": () =>
+    overInputs(
+      _continue,
+      (pick) => {
+        const shown = pick.integer(0, 1_200);
+        const added = pick.integer(1, 3);
+        return {
+          args: [shown, added],
+          story: `A phone shows ${shown} of its ${shown + added} stored posts, and each batch that it proposes is decided.`,
+          check: (screen) => _showsOnce(shown + added, screen),
+        };
+      },
+      { count: 40 },
+    ),
 });

@@ -5,8 +5,13 @@ import { simulate } from "lightcone/simulation";
 type _Condition = "healthy" | "slow" | "broken";
 const _names = ["A", "B", "C"];
 
-/** Sends a request every 20 ms. Only those between `fromMs` and `toMs` are counted. */
-function _play(conditionOf: (server: string, timeMs: number) => _Condition, fromMs = 0, toMs = 3000) {
+/** Sends a request every 20 ms, but until `quietMs` only three in ten seconds. Those between `fromMs` and `toMs` are counted. */
+function _play(
+  conditionOf: (server: string, timeMs: number) => _Condition,
+  fromMs = 0,
+  toMs = 3000,
+  quietMs = 0,
+) {
   const server: Service = ({ self, report }) => {
     let requests = 0;
     return async ({ url }) => {
@@ -35,7 +40,8 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
     while (performance.now() < toMs) {
       const counts = performance.now() >= fromMs;
       void succeeds(() => ask(counts)).then((isOk) => isOk && counts && report({ succeeded: ++succeeded }));
-      await sleep(20);
+      const endsBurst = performance.now() < quietMs && performance.now() % 10_000 >= 40;
+      await sleep(endsBurst ? 10_000 - (performance.now() % 10_000) : 20);
     }
   };
   const run = simulate(
@@ -47,7 +53,11 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
           self === "balancer" ? { succeeded } : { role, requests },
       },
     ),
-    { nodes: ["balancer", ..._names], model: dataCenter, until: { timeMs: toMs + 600 } },
+    {
+      nodes: ["balancer", ..._names],
+      model: dataCenter,
+      until: { timeMs: toMs + 600, events: 40_000 + quietMs / 5 },
+    },
   ).drawn({
     label: ({ type, status }) => (type === "Call" ? "request" : status === 503 ? "disk full" : "a page"),
     narrate({ node, message, sent: [first], state }) {
@@ -119,25 +129,38 @@ function _eachGets(condition: _Condition, share: string, isAllowed: (percent: nu
   return true;
 }
 
-type _Outage = { endMs: number; words: string; pauseMs?: number; watchMs?: number };
+type _Outage = { endMs: number; words: string; pauseMs?: number; watchMs?: number; quietMs?: number };
 
 const _short = { endMs: 1000, watchMs: 2000, words: "an outage of one second" };
-const _long = { endMs: 8500, words: "an outage of 8.5 seconds" };
-const _longer = { endMs: 18_000, words: "an outage of 18 seconds" };
+const _long = { endMs: 18_000, words: "an outage of 18 seconds" };
+/** It ends just after the traffic has returned, when the balancer's last error is fresh. */
+const _longest = { endMs: 1_200_200, quietMs: 1_200_000, words: "an outage of 20 minutes" };
 const _repeated = { endMs: 10_000, pauseMs: 500, words: "five outages" };
 
 function _recovers(broken: readonly string[], outages: readonly _Outage[]) {
-  for (const { endMs, pauseMs = 0, watchMs = 3000, words } of outages) {
+  for (const { endMs, pauseMs = 0, watchMs = 3000, quietMs = 0, words } of outages) {
     const isOut = (timeMs: number) => timeMs < endMs && timeMs % 2000 >= pauseMs;
     const conditionOf = (name: string, timeMs: number) =>
       broken.includes(name) && isOut(timeMs) ? "broken" : "healthy";
     const result = _allServe(
-      _play(conditionOf, endMs + 3000, endMs + 3000 + watchMs),
+      _play(conditionOf, endMs + 3000, endMs + 3000 + watchMs, quietMs),
       `is healthy three seconds after ${words}`,
     );
     if (result !== true) return result;
   }
   return true;
+}
+
+/** The balancer gets two seconds to notice that A, which has recovered from an outage, is broken again. */
+function _noticesRelapse() {
+  const isOut = (timeMs: number) => timeMs < 1000 || timeMs >= 5000;
+  const played = _play(
+    (name, timeMs) => (name === "A" && isOut(timeMs) ? "broken" : "healthy"),
+    7000,
+    10_000,
+  );
+  if (played.percentAt("A") <= 15) return _sentOnce(played);
+  return _gets(played, "A", "has been broken again for two seconds", "relapse", "at most 15%");
 }
 
 judge({
@@ -153,8 +176,9 @@ judge({
   "a server that fails at once gets at most 15% of the requests, and its errors go straight to the caller":
     () => _eachGets("broken", "at most 15%", (percent) => percent <= 15),
 
-  "a server gets its share again three seconds after it has recovered": () =>
-    _recovers(["C"], [_short, _long, _longer]),
+  "a server gets its share again three seconds after an outage of up to 20 minutes": () =>
+    _recovers(["C"], [_short, _long, _longest]),
 
   "the service recovers after all servers were broken": () => _recovers(_names, [_short, _repeated]),
+  "a server that breaks a second time gets at most 15% again": _noticesRelapse,
 });

@@ -6,8 +6,14 @@ const _names = ["A", "B", "C"];
 
 type _Outage = readonly [server: string, fromMs: number, toMs?: number];
 
-/** Sends a payment every 20 ms until `endMs`. Its path has the time at which it begins. */
-function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
+/** A payment begins every 20 ms, but until `quietMs` there are only three in ten seconds. */
+const _listStarts = (endMs: number, quietMs: number) =>
+  Array.from({ length: endMs / 20 }, (_, i) => 20 * i).filter(
+    (atMs) => atMs >= quietMs || atMs % 10_000 <= 40,
+  );
+
+/** The path of a payment has the time at which it begins. */
+function _run(outages: readonly _Outage[], startsMs: readonly number[], workMs: number) {
   const server: Service =
     ({ report }) =>
     async ({ url }) => {
@@ -33,9 +39,9 @@ function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
       ended = [...ended.filter(({ atMs }) => atMs === Date.now()), { atMs: Date.now(), path, outcome }];
       report({ ended });
     }
-    for (let atMs = 0; atMs < endMs; atMs += 20) {
+    for (const [i, atMs] of startsMs.entries()) {
       void pay(`/pay/${atMs}`);
-      await sleep(20);
+      await sleep((startsMs[i + 1] ?? atMs) - atMs);
     }
   };
   const shop = defineServices(
@@ -54,22 +60,23 @@ function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
       crash(name, { atMs: fromMs }),
       ...(toMs === undefined ? [] : [restart(name, { atMs: toMs })]),
     ]),
-    until: { timeMs: endMs + 2000, events: 20_000 },
+    until: { timeMs: startsMs.at(-1)! + 2020, events: 20_000 + startsMs.at(-1)! / 5 },
   });
 }
 
 /** A run with the fate of each payment. `event` is the last one that concerns it. */
-function _play(outages: readonly _Outage[], endMs: number, workMs = 100) {
-  const run = _run(outages, endMs, workMs);
+function _play(outages: readonly _Outage[], endMs: number, { workMs = 100, quietMs = 0 } = {}) {
+  const startsMs = _listStarts(endMs, quietMs);
+  const run = _run(outages, startsMs, workMs);
   const { envelopes, events } = run.trace;
-  const payments = Array.from({ length: endMs / 20 }, () => ({
+  const payments = startsMs.map(() => ({
     refusedBy: [] as string[],
     reached: [] as string[],
     isAnswered: false,
     outcome: "nothing",
     event: 0,
   }));
-  const paymentIn = (text = "") => payments[Number(/\/pay\/(\d+)/.exec(text)?.[1]) / 20];
+  const paymentIn = (text = "") => payments[startsMs.indexOf(Number(/\/pay\/(\d+)/.exec(text)?.[1]))];
   for (const [row, message] of envelopes.message.entries()) {
     const { type, request, body } = message as { type: string; request?: string; body?: string };
     const payment = paymentIn(request ?? body);
@@ -106,17 +113,18 @@ function _flawIn({ run, payments }: _Played) {
         `${refusedBy.length > 0 ? `is refused by ${[...new Set(refusedBy)].join(" and ")}` : "goes nowhere"}, and your balancer never offers it to ${untried}`,
         "untried",
       );
+    if (new Set(refusedBy.slice(0, reached.length > 0 ? undefined : -1)).size === _names.length)
+      return flaw("is refused by all three servers, and your balancer still offers it again", "again");
     if (outcome !== expected) return flaw(`gives its caller ${outcome} instead of ${expected}`, "outcome");
   }
   return null;
 }
 
-function _avoids(dead: readonly string[]) {
-  const played = _play(
-    dead.map((name) => [name, 0]),
-    3000,
-  );
-  const { run, payments } = played;
+/** Counts the tries in the last three seconds, during which these servers are dead. */
+function _avoids(dead: readonly string[], outages = dead.map((name): _Outage => [name, 0]), endMs = 3000) {
+  const played = _play(outages, endMs);
+  const { run } = played;
+  const payments = played.payments.slice(-150);
   const triesAt = (name: string) => payments.filter(({ refusedBy }) => refusedBy.includes(name));
   const favorite = dead.find((name) => triesAt(name).length > 0.15 * payments.length);
   if (!favorite) return _flawIn(played);
@@ -125,9 +133,13 @@ function _avoids(dead: readonly string[]) {
   return _flawIn(played) ?? fails(sentence, { shows: run, event: tries.at(-1)!.event, reason: "too many" });
 }
 
-function _recovers(dead: readonly string[], toMs: number, earlier?: _Outage) {
+function _recovers(
+  dead: readonly string[],
+  toMs: number,
+  { earlier, quietMs = 0 }: { earlier?: _Outage; quietMs?: number } = {},
+) {
   const outages = dead.map((name): _Outage => [name, earlier?.[2] ?? 0, toMs]);
-  const played = _play(earlier ? [earlier, ...outages] : outages, toMs + 6000);
+  const played = _play(earlier ? [earlier, ...outages] : outages, toMs + 6000, { quietMs });
   const late = played.payments.slice(-150);
   const countAt = (name: string) => late.filter(({ reached }) => reached.includes(name)).length;
   const starved = dead.find((name) => countAt(name) < 0.2 * late.length);
@@ -147,7 +159,7 @@ judge({
     return _flawIn(_play(outages, 2000)) ?? true;
   },
 
-  "the rules hold when calls time out": () => _flawIn(_play([["B", 0]], 200, 700)) ?? true,
+  "the rules hold when calls time out": () => _flawIn(_play([["B", 0]], 200, { workMs: 700 })) ?? true,
 
   "the rules hold when the last running server dies": () =>
     _flawIn(
@@ -162,12 +174,21 @@ judge({
       ),
     ) ?? true,
 
-  "the rules hold when servers return from short and long outages": () =>
+  "the rules hold when servers return from outages of up to 20 minutes": () =>
     _recovers(["B"], 200) ??
     _recovers(["C"], 1500) ??
-    _recovers(["C"], 8500) ??
+    _recovers(["C"], 1_200_200, { quietMs: 1_200_000 }) ??
     _recovers(["A"], 18_000) ??
     _recovers(_names, 1000) ??
-    _recovers(["A"], 14_200, ["C", 0, 14_000]) ??
+    _recovers(["A"], 14_200, { earlier: ["C", 0, 14_000] }) ??
     true,
+  "a server that dies a second time is rarely tried too": () =>
+    _avoids(
+      ["A"],
+      [
+        ["A", 0, 500],
+        ["A", 4000],
+      ],
+      8000,
+    ) ?? true,
 });

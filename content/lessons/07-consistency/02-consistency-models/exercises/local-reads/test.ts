@@ -1,6 +1,17 @@
-import { register } from "lightcone/checkers";
-import { fails, type Scenario, testService } from "lightcone/checkers/judge";
-import { clog, delay, type Fault, type ScriptLine, scripted } from "lightcone/simulation";
+import { checkLinearizability, explore, register } from "lightcone/checkers";
+import { fails, judge, type Scenario, serviceChecks } from "lightcone/checkers/judge";
+import {
+  asynchronous,
+  clog,
+  delay,
+  draw,
+  type Fault,
+  perfectClocks,
+  type ScriptLine,
+  scripted,
+  stream,
+  systemModel,
+} from "lightcone/simulation";
 
 const _three = ["A", "B", "C"];
 const _four = ["P", "Q", "R", "S"];
@@ -49,7 +60,77 @@ const _scenario = (
 const _late = (seed: number) =>
   delay(..._pick(_linksOf(_three), seed), { nth: _pick([1, 2, 3], seed / 6), forMs: 2_000 });
 
-testService(scoreboard as never, {
+/** All messages from the writer to one node are late, except perhaps the first. Clients read just before they arrive. */
+function _stall(seed: number, forMs: number) {
+  const [from, to] = _pick(_linksOf(_three), seed);
+  return {
+    lines: [_write(from, 0, 1), ...[forMs / 2, forMs - 500].flatMap((ms) => _reads(_three, ms))],
+    faults: [1, 2, 3].slice(_pick([0, 1], seed / 6)).map((nth) => delay(from, to, { nth, forMs })),
+  };
+}
+
+/** The writer's first messages to one node are late, and a crowd reads at the third node. */
+function _crowd(seed: number) {
+  const [from, to] = _pick(_linksOf(_three), seed);
+  const third = _three.find((node) => node !== from && node !== to)!;
+  return {
+    lines: [_write(from, 0, 1), ..._reads(Array<string>(120).fill(third), 60)],
+    faults: [1, 2].map((nth) => delay(from, to, { nth, forMs: 3_500 })),
+  };
+}
+
+const _hourMs = 3_600_000;
+const _stallOf = (forMs: number) => _scenario(_three, 12, 3 * forMs + 2_000, (seed) => _stall(seed, forMs));
+
+/** An hour of nodes that never rest would take too long to simulate, so they get 70 seconds. */
+const _longStall: Scenario<unknown> = {
+  ..._stallOf(_hourMs),
+  vary(seed, preview) {
+    const planned = _stallOf(_hourMs).vary!(seed, preview);
+    const { endedBy } = preview({ ...planned, until: { ...planned.until, events: 1_000 } });
+    return endedBy === "events" ? _stallOf(70_000).vary!(seed, preview) : planned;
+  },
+};
+
+/** Random reads and writes at all nodes, while a random share of the messages is late. */
+function _anyDay(seed: number) {
+  const chance = stream(seed, "a day");
+  let drawn = 0;
+  const below = (count: number) => Math.floor(count * draw(chance, drawn++));
+  const withinMs = _pick([20, 200, 600], below(3));
+  const writes = Array.from({ length: 2 + below(6) }, (_, i) =>
+    _write(_pick(_three, below(3)), below(withinMs), i + 1),
+  );
+  const reads = Array.from({ length: 3 }, () => _reads(_three, below(withinMs + 300))).flat();
+  const faults = _linksOf(_three).flatMap((link) => {
+    const share = below(4);
+    return Array.from({ length: 12 }, (_, i) => i + 1)
+      .filter(() => below(4) < share)
+      .map((nth) => delay(...link, { nth, forMs: 1 + below(200) }));
+  });
+  return { lines: [...writes, ...reads, ..._reads(_three, 3_000)], faults };
+}
+
+/** Ann writes while Ben reads at two nodes in turn. A design with very many states is searched in part. */
+function _explore(writer: string, readers: string[]) {
+  const found = explore(scoreboard, {
+    nodes: _three,
+    model: systemModel({ timing: asynchronous(), clocks: perfectClocks }),
+    workload: scripted([_write(writer, 0, 1), ..._reads(readers, 0)]),
+    bounds: {
+      timers: { "clients are patient": ({ id }, { name }) => _three.includes(id) || name !== "patience" },
+      clockReadingsMs: [1_000],
+    },
+    history: {
+      "the history is linearizable": (history) => checkLinearizability(register, history).kind === "ok",
+    },
+    liveness: false,
+    limits: { states: 10_000 },
+  });
+  return found.verdict.kind !== "illegal" || found;
+}
+
+const _checks = serviceChecks(scoreboard as never, {
   specification: register,
   progress: false,
   seeds: 0,
@@ -159,7 +240,7 @@ testService(scoreboard as never, {
         ),
       };
     }),
-    "many reads arrive at one node while a message of a write is late": _scenario(
+    "eight reads arrive at one node while a message of a write is late": _scenario(
       _three,
       18,
       4_000,
@@ -168,5 +249,27 @@ testService(scoreboard as never, {
         faults: [_late(seed)],
       }),
     ),
+    "120 reads arrive at one node while the messages of a write are late": _scenario(
+      _three,
+      6,
+      15_000,
+      _crowd,
+    ),
+    "messages are late by more than a minute": _longStall,
+    "clients read and write at random, while random messages are late": _scenario(
+      _three,
+      40,
+      15_000,
+      _anyDay,
+    ),
   },
 });
+
+judge(
+  {
+    ..._checks,
+    "one write and two reads are linearizable, however the messages overtake each other": () =>
+      _explore("A", ["B", "C"]),
+  },
+  { stopAtFailure: true },
+);

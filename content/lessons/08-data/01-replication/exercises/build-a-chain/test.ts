@@ -22,7 +22,8 @@ const _model = systemModel({
   clocks: perfectClocks,
 });
 
-const _mostEvents = (values: string[]) => (values === _values ? 5_000 : 50_000);
+const _mostEvents = (values: string[], timeMs: number) =>
+  values === _values ? 5_000 : Math.max(50_000, timeMs);
 
 type _Case = {
   nodes: string[];
@@ -33,6 +34,8 @@ type _Case = {
   settledMs?: number;
   /** The servers that Bob reads. Default: all. */
   read?: string[];
+  /** Bob reads only at the end, and not after each confirmation. */
+  isReadOnce?: boolean;
   /** A description of the faults, which follows that of a failure. */
   story?: string;
 };
@@ -55,21 +58,26 @@ function _run(
   const shortcuts = nodes.flatMap((from, i) =>
     nodes.filter((_, j) => Math.abs(i - j) > 1).map((to) => clog(from, to, { atMs: 0 })),
   );
-  const workload = scripted([...appends, ...inspections], { patienceMs: 60_000 });
+  const workload = scripted([...appends, ...inspections], { patienceMs: timeMs + 60_000 });
   return simulate(chain, {
     nodes,
     model: _model,
     workload,
     faults: [...shortcuts, ...faults],
-    until: { timeMs, events: _mostEvents(values) },
+    until: { timeMs, events: _mostEvents(values, timeMs) },
   });
 }
 
-const _inWords = (list: unknown) =>
-  Array.isArray(list)
-    ? list.map((value) => `“${typeof value === "string" ? value : JSON.stringify(value)}”`).join(", ") ||
-      "an empty list"
-    : "no list";
+/** Of a long list, only the values around `place`. */
+function _inWords(list: unknown, place: number) {
+  if (!Array.isArray(list)) return "no list";
+  const words = list.map((value) => `“${typeof value === "string" ? value : JSON.stringify(value)}”`);
+  if (words.length <= 15) return words.join(", ") || "an empty list";
+  const from = Math.max(0, place - 2);
+  const before = from > 0 ? ["…"] : [];
+  const after = from + 4 < words.length ? ["…"] : [];
+  return [...before, ...words.slice(from, from + 4), ...after].join(", ");
+}
 
 const _answers = ({ history }: ReturnType<typeof _run>, to: string) =>
   history.filter(({ kind, client }) => kind === "ok" && client === to);
@@ -78,7 +86,7 @@ function _failure(given: _Case) {
   const { values = _values, settledMs = 2_600, story = "" } = given;
   const told: typeof fails = (says, details) => fails(`${says} ${story}`.trim(), details);
   const run = _run(given, [], settledMs + 500);
-  if (run.metrics.events >= _mostEvents(values))
+  if (run.metrics.events >= _mostEvents(values, settledMs))
     return told(
       `The servers are still busy after ${run.metrics.events} events, far more than Ann's appends need.`,
       {
@@ -92,13 +100,15 @@ function _failure(given: _Case) {
   }));
 
   // The same run again, with a look at every copy just after each confirmation.
-  const readsMs = [...confirmed.map(({ sentMs }) => sentMs + 0.5), settledMs];
+  const readsMs = [...(given.isReadOnce ? [] : confirmed).map(({ sentMs }) => sentMs + 0.5), settledMs];
   const inspected = _run(given, readsMs, settledMs + 20);
   const lists = _answers(inspected, "Bob");
   for (const { operation, result, at } of lists) {
     const readMs = at / 1_000 - 10;
     const server = (operation as { at: string }).at;
-    const has = `Bob finds ${_inWords(result)} at ${server}`;
+    const found: unknown[] = Array.isArray(result) ? result : [];
+    const odd = found.findIndex((value, n) => value !== values[n]);
+    const has = `Bob finds ${_inWords(result, odd < 0 ? found.length : odd)} at ${server}`;
     // The scene has only this read, and ends when Bob gets its answer.
     const failure = (reason: string, but: string) => {
       const shows = _run({ ...given, read: [server] }, [readMs], readMs + 11);
@@ -106,8 +116,8 @@ function _failure(given: _Case) {
       const event = events.findLastIndex(({ node }) => nodes[node] === "Bob");
       return told(`${has}, but ${but}.`, { reason, shows, event });
     };
-    if (!Array.isArray(result) || result.some((value, n) => value !== values[n]))
-      return failure("wrong list", `Ann's appends are ${_inWords(values)}, in this order`);
+    if (!Array.isArray(result) || odd >= 0)
+      return failure("wrong list", `Ann's appends are ${_inWords(values, odd)}, in this order`);
     const missing = confirmed.find(({ count, sentMs }) => sentMs < readMs && count > result.length);
     if (missing)
       return failure(
@@ -242,6 +252,30 @@ judge(
         values: ["x"],
         faults: [clog("A", "B", { atMs: 0, forMs: 30_000 })],
         settledMs: 32_000,
+      }) ?? true,
+    "the list may grow to 300 values, and old messages may arrive again after all of them": () => {
+      const values = Array.from({ length: 300 }, (_, n) => `v${n + 1}`);
+      const faults = values.map((_, n) => duplicate("A", "B", { nth: n + 1, againAfterMs: 45_000 }));
+      const story = "Each of the first 300 messages from A to B arrives again 45 seconds later.";
+      return (
+        _failure({
+          nodes: ["A", "B"],
+          gapMs: 150,
+          values,
+          faults,
+          settledMs: 93_000,
+          isReadOnce: true,
+          story,
+        }) ?? true
+      );
+    },
+    "a link may be down for over two minutes": () =>
+      _failure({
+        nodes: ["A", "B"],
+        gapMs: 0,
+        values: ["x"],
+        faults: [clog("A", "B", { atMs: 0, forMs: 130_000 })],
+        settledMs: 132_000,
       }) ?? true,
   },
   { stopAtFailure: true },

@@ -82,7 +82,7 @@ judge({
       terminationRule,
       (pick) => {
         const phases = pick.oneOf(Object.values(_phasesBefore));
-        const view: Phase[] = ["prepared", ...pick.list(0, 2, () => pick.oneOf(phases))];
+        const view: Phase[] = ["prepared", ...pick.list(0, 30, () => pick.oneOf(phases))];
         const possible = Object.keys(_phasesBefore).filter((outcome) =>
           view.every((phase) => _phasesBefore[outcome]!.includes(phase)),
         );

@@ -60,4 +60,12 @@ judge({
     }
     return true;
   },
+  "a saga is remembered after more than a thousand others": () => {
+    const others = Array.from({ length: 1_100 }, (_, i) => `Cancel s${i + 1}`);
+    return _deliver(
+      1,
+      ["Cancel Ann", ...others, "Book Ann"],
+      "Cancel Ann, then a Cancel from each of 1,100 other sagas, then Book Ann",
+    );
+  },
 });

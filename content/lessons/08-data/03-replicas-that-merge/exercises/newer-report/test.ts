@@ -1,4 +1,4 @@
-import { judge } from "lightcone/checkers/judge";
+import { judge, overInputs } from "lightcone/checkers/judge";
 
 const _statuses = ["alive", "suspect", "dead"] as const;
 const _reports = [0, 1, 2, 9, 10].flatMap((incarnation) =>
@@ -35,4 +35,17 @@ judge({
     _firstWins((a, b) => a.incarnation > b.incarnation),
 
   "a report that arrives twice changes nothing": () => _firstWins((a, b) => a === b),
+  "the later incarnation wins, however large the numbers are": () =>
+    overInputs(newer, (pick) => {
+      const older = { status: pick.oneOf(_statuses), incarnation: pick.integer(0, 1_000_000) };
+      const later = {
+        status: pick.oneOf(_statuses),
+        incarnation: older.incarnation + pick.integer(1, 1_000_000),
+      };
+      const [mine, received] = pick.shuffled([older, later]);
+      return {
+        args: [mine!, received!],
+        check: (report) => _text(report) === _text(later) || "That report is outdated.",
+      };
+    }),
 });

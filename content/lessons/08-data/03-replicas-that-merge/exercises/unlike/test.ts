@@ -52,6 +52,13 @@ function _afterExchange(steps: _Step[]) {
   return _nodes.map((node) => _value(copies[node]));
 }
 
+function _afterBursts(likes: number[], unlikes: number) {
+  const repeat = (times: number, update: typeof _like, node: string, copy: _Copy) =>
+    Array.from({ length: times }).reduce((before: _Copy) => update(before, node), copy);
+  const [atA, ...others] = likes.map((times, i) => repeat(times, _like, "ABCDEF"[i]!, _empty));
+  return _value(others.reduce((a, b) => _merge(a, b), repeat(unlikes, _unlike, "A", atA!)));
+}
+
 judge({
   "three likes and one unlike at a single node give 2": () => _shows(_unlike(_like(_twoAtA(), "A"), "A"), 2),
 
@@ -94,4 +101,19 @@ judge({
           `A, B and C show ${shown.join(", ")} instead of ${likes}.`,
       };
     }),
+  "the count is right with many nodes and thousands of updates": () =>
+    overInputs(
+      _afterBursts,
+      (pick) => {
+        const likes = pick.list(1, 6, (i) => pick.integer(1, i === 0 ? 1_500 : 20));
+        const sum = likes.reduce((a, b) => a + b);
+        const unlikes = pick.integer(0, sum);
+        return {
+          args: [likes, unlikes],
+          story: `The nodes from A on get ${likes.join(", ")} likes. A gets ${unlikes} unlikes, and merges the other copies.`,
+          check: (shown) => shown === sum - unlikes || `It shows ${shown} instead of ${sum - unlikes}.`,
+        };
+      },
+      { count: 16 },
+    ),
 });

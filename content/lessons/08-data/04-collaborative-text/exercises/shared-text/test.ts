@@ -203,6 +203,16 @@ judge(
         [..._type("A", 0, 0, "[ab]"), ..._type("A", 60, 3, line), ..._type("A", 1_600, 93, "!")],
       );
     },
+    "over a hundred deletions stay in effect, even if they all overtake the first character": () =>
+      _endsWith(
+        ["01234"],
+        [
+          ..._type("A", 0, 0, "0123456789".repeat(11)),
+          ...Array.from({ length: 105 }, (_, i) => _delete("B", 3_000 + 15 * i, 5)),
+        ],
+        [delay("A", "C", { nth: 1, forMs: 5_000 })],
+        7_000,
+      ),
   },
   { stopAtFailure: true },
 );

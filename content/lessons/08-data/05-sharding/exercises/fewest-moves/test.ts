@@ -59,4 +59,18 @@ judge({
       },
       { count: 100 },
     ),
+  "the fewest shards move if hundreds of them have to": () =>
+    overInputs(
+      rebalance,
+      (pick) => {
+        const nodes = pick.list(2, 6, (i) => `n${i + 1}`);
+        const owners = Array.from({ length: pick.integer(60, 600) }, () => "n1");
+        return {
+          args: [owners, nodes],
+          story: `n1 owns all ${owners.length} shards, and the cluster grows to ${nodes.length} nodes.`,
+          check: (map) => _verdictOn(map, owners, nodes),
+        };
+      },
+      { count: 10 },
+    ),
 });

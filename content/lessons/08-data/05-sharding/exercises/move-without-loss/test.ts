@@ -65,10 +65,12 @@ judge({
     return !phase || `In the phase ${phase}, \`onBooking\` returns ${JSON.stringify(onBooking(phase))}.`;
   },
 
-  "Handover is right for lists of any length": () =>
+  "Handover is right for lists of any length, even if a name occurs twice": () =>
     overInputs(handover, (pick) => {
-      const copy = pick.list(0, 30, (i) => `Guest ${i + 1}`);
-      const later = pick.list(0, 30, (i) => `Guest ${copy.length + i + 1}`);
+      // A guest may book a second seat.
+      const guest = (number: number) => `Guest ${pick.oneOf([number, number, 1])}`;
+      const copy = pick.list(0, 300, (i) => guest(i + 1));
+      const later = pick.list(0, 300, (i) => guest(copy.length + i + 1));
       return { args: [[...copy, ...later], copy.length], expected: later };
     }),
 });

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { defineServices } from "lightcone/services";
 import { delay, executionOf, type Fault, type Run, scripted, simulate } from "lightcone/simulation";
 
@@ -17,7 +17,7 @@ const _run = (script: _Script, ...faults: Fault[]) =>
     model: shopNetwork,
     workload: scripted(script),
     faults,
-    until: { timeMs: 10_000 },
+    until: { timeMs: Math.max(...script.map(({ atMs }) => atMs)) + 10_000 },
   }).drawn({
     narrate({ node, from, call, message, before, state }) {
       if (call?.outcome === "ok")
@@ -156,5 +156,55 @@ judge({
           )
         );
       }),
+    ),
+  "prices are valid in generated runs with overlapping requests and slow messages": () =>
+    overInputs(
+      (script: _Script, faults: Fault[]) => _isFresh(script, ...faults),
+      (pick) => {
+        let atMs = 0;
+        const script = pick.list(1, 8, (i) => {
+          atMs += pick.oneOf([15, 45, 100]);
+          return pick.oneOf([_read(`Reader ${i + 1}`, atMs), _write(`Writer ${i + 1}`, atMs, 12 + i)]);
+        });
+        const faults = script.flatMap((_, i) =>
+          pick.oneOf([
+            [],
+            [_slowAnswer(i + 1, pick.integer(20, 300))],
+            [delay("api", "db", { nth: i + 1, forMs: pick.integer(20, 300) })],
+          ]),
+        );
+        return {
+          args: [
+            [
+              ...script,
+              _write("Bob", atMs + 15, 11),
+              _read("Ann", atMs + pick.oneOf([30, 60, 150])),
+              _read("Cleo", atMs + 5_000),
+            ],
+            faults,
+          ],
+          story: "Requests overlap, and some messages are slow.",
+          check: (verdict) => verdict,
+        };
+      },
+      { count: 50 },
+    ),
+  "the price stays cached, however long nobody writes": () =>
+    overInputs(
+      (atMs: number) => _run([_read("Ann", 0), _read("Ann", atMs)]),
+      (pick) => {
+        const seconds = pick.integer(1, 100_000);
+        return {
+          args: [1_000 * seconds],
+          story: `Ann reads the price, and reads it again after ${seconds} s.`,
+          check: (run) =>
+            _queriesIn(run) <= 1 ||
+            fails("Nobody has written, but both reads reach the database.", {
+              reason: "expires",
+              shows: run,
+            }),
+        };
+      },
+      { count: 20 },
     ),
 });

@@ -46,7 +46,7 @@ const _setup = (script: _Script, faults: Fault[] = []) => ({
   nodes: ["db", "B", "C"],
   model: _model,
   faults,
-  workload: scripted(script, { patienceMs: 5_000 }),
+  workload: scripted(script, { patienceMs: 600_000 }),
   until: { timeMs: Math.max(...script.map(({ atMs }) => atMs)) + 320 },
 });
 
@@ -165,6 +165,11 @@ function _hasNoHerd(before: _Script, atMs: number) {
   );
 }
 
+const _mistakeAfterCalm = (run: Run) =>
+  _mistakeIn(run) ??
+  (!_waitsMs(run, "reader").includes(Infinity) ||
+    fails("A read still waits after the network has been healthy for 300 ms.", { reason: "stuck" }));
+
 judge(
   {
     "a read returns 0, a write after it finishes in time, and a later read returns the new value": () =>
@@ -232,10 +237,24 @@ judge(
               faults,
             ),
           ),
-        check: (run) =>
-          _mistakeIn(run) ??
-          (!_waitsMs(run, "reader").includes(Infinity) ||
-            fails("A read still waits after the network has been healthy for 300 ms.", { reason: "stuck" })),
+        check: _mistakeAfterCalm,
+      }),
+    "a read is answered after a partition of up to a minute": () =>
+      overFaults({
+        kinds: {
+          "cut from db": ({ atMs, forMs }) => clog("db", "B", { atMs, forMs }),
+          "cut to db": ({ atMs, forMs }) => clog("B", "db", { atMs, forMs }),
+        },
+        withinMs: 5,
+        longestMs: 65_000,
+        longestSeries: 1,
+        count: 2,
+        run: ({ faults, calmAtMs }) =>
+          simulate(
+            leasedCache,
+            _setup([..._reads("B", 10, 1, 0), _write(400, 1), ..._reads("B", calmAtMs + 400, 1, 0)], faults),
+          ),
+        check: _mistakeAfterCalm,
       }),
   },
   { stopAtFailure: true },

@@ -143,7 +143,7 @@ judge({
   "the account keeps its other fields": () =>
     _play([]).holder === "Ann" || "After the payments, the account no longer has the name of its holder.",
 
-  "the balance is right however often the bank pays interest": () => {
+  "the balance is right if the bank pays interest up to 150 times in a row": () => {
     for (const length of [10, 40, 150]) {
       const interestMs = Array.from({ length }, (_, i) => 5 + 15 * i);
       const story = `B is down, and the bank adds 1 in interest every 15 ms, ${length} times.`;
@@ -167,4 +167,19 @@ judge({
       const story = `A freezes at ${atMs} ms for two seconds, and crashes ${atMs} ms after waking up. B freezes at 1300 ms for a second. The bank adds 1 in interest three times.`;
       return _hasBalance(_play(faults, [35, 700, 2_025 + atMs], payments, 5_000), 203, story);
     }),
+  "the balance is right if A sleeps through up to 260 payments": () => {
+    for (const length of [15, 40, 260]) {
+      // B takes over within 600 ms, and normally needs 80 ms for a payment.
+      const forMs = 1_000 + 100 * length;
+      const payments = Array.from({ length }, () => "1");
+      const story = `There are ${length} payments of 1. A freezes at 5 ms, for ${forMs / 1_000} seconds.`;
+      const result = _hasBalance(
+        _play([pause("A", { atMs: 5, forMs })], [], payments, 3 * forMs),
+        length,
+        story,
+      );
+      if (result !== true) return result;
+    }
+    return true;
+  },
 });

@@ -105,6 +105,9 @@ const _canMeet = (own: readonly number[], sent: readonly number[]) => {
 const _messageInWords = (terms: number[], after: number, sent: number[]) =>
   `The terms in the log are: ${terms.join(", ") || "none"}. The leader sends entries to put after index ${after}, with the terms: ${sent.join(", ") || "none"}.`;
 
+const _listTerms = (entries: readonly { readonly term: number }[]) =>
+  entries.map(({ term }) => term).join(", ") || "none";
+
 /** A log and a message for which the rule returns a wrong log; null if there are none. */
 const _mergedWrongly = () => {
   for (const { terms, log } of _logs)
@@ -117,7 +120,7 @@ const _mergedWrongly = () => {
         );
         if (JSON.stringify(yours) !== JSON.stringify(rafts))
           return {
-            says: _messageInWords(terms, after, sent),
+            says: `${_messageInWords(terms, after, sent)} Your log then has the terms: ${_listTerms(yours!)}. It should have: ${_listTerms(rafts!)}.`,
             reason: ["too little", "others", "too much"][1 + Math.sign(yours!.length - rafts!.length)]!,
           };
       }
@@ -177,10 +180,7 @@ judge({
   },
   "merge: the follower deletes only conflicting entries, and adds all new ones": () => {
     const wrong = _mergedWrongly();
-    return (
-      wrong === null ||
-      fails(`${wrong.says} Your rule returns the wrong log for this message.`, { reason: wrong.reason })
-    );
+    return wrong === null || fails(wrong.says, { reason: wrong.reason });
   },
   "all rules together: clients get correct answers, in 15 executions with faults": () => {
     const wrong = Array.from({ length: 15 }, (_, i) => _asked(i + 1)).filter((what) => what !== null);
@@ -231,7 +231,7 @@ judge({
         story: _messageInWords(own, after, sent),
         check: ({ entries }) =>
           JSON.stringify(entries) === JSON.stringify(standardRules.merge(...args).entries) ||
-          `Your log then has the terms: ${entries.map((entry) => entry.term).join(", ") || "none"}.`,
+          `Your log then has the terms: ${_listTerms(entries)}.`,
       };
     }),
 

@@ -1,3 +1,4 @@
+import { explore } from "lightcone/checkers";
 import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   asynchronous,
@@ -6,6 +7,8 @@ import {
   crashStop,
   delay,
   draw,
+  drop,
+  type Effect,
   executionOf,
   type Fault,
   links,
@@ -156,6 +159,150 @@ function _unluckyBallots(seed: number): _Case {
   };
 }
 
+type _Letter = { from: string; to: string; message: { type: string } };
+/** `late` has the messages that may still arrive, and `told` the values that clients have heard. */
+type _World = { states: Record<string, unknown>; late: _Letter[]; asked: number; told: unknown[] };
+type _Step = [state: unknown, ...effects: Effect<_Letter["message"]>[]];
+type _Event = { node: string; received?: _Letter; sent: _Letter[] };
+type _Move = { label: string; state: _World; events: _Event[] };
+
+const _cluster = ["A", "B", "C"];
+const _values = ["m", "x", "b"];
+const _handlers = Object(consensus);
+
+function _contextOf(self: string, clock: number) {
+  const peers = _cluster.filter((node) => node !== self);
+  return {
+    self,
+    peers,
+    neighbors: peers,
+    cluster: _cluster,
+    clock,
+    interval: { earliest: clock, latest: clock },
+  };
+}
+
+/** Runs a node's handlers within a move, and returns the messages that it sends. */
+function _act({ state: world, events }: _Move, node: string, received?: _Letter) {
+  const context = _contextOf(node, 50 * world.asked);
+  const sent: _Letter[] = [];
+  function run(handler: (...given: unknown[]) => _Step, ...given: unknown[]) {
+    const [state, ...effects] = handler(world.states[node], ...given);
+    world.states[node] = state;
+    for (const effect of effects) {
+      if (effect.type === "send") sent.push({ from: node, to: effect.to, message: effect.message });
+      if (effect.type === "reply" && !world.told.includes(effect.result)) world.told.push(effect.result);
+      if (effect.type === "choose") run(_handlers.onChoice[effect.choice], effect.values[0], context);
+    }
+    return effects;
+  }
+  events.push({ node, received, sent });
+  if (received) {
+    run(_handlers.onMessage[received.message.type], received.message, { ...context, from: received.from });
+    return sent;
+  }
+  const client = `c${world.asked}`;
+  const request = { id: `${client}-1`, operation: { f: "propose", value: _values[world.asked - 1] } };
+  // Some designs leave the start of a ballot to a timer. All other timers are too slow to matter.
+  const [, ...atStart]: _Step = _handlers.init(context);
+  for (const effect of [...run(_handlers.onRequest, request, { ...context, client }), ...atStart])
+    if (effect.type === "setTimer" && sent.length === 0)
+      run(_handlers.onTimer[effect.timer], { ...context, key: effect.key });
+  return sent;
+}
+
+const _deliver = (move: _Move, letters: _Letter[], reached: string[]) =>
+  letters.filter(({ to }) => reached.includes(to)).flatMap((letter) => _act(move, letter.to, letter));
+
+/**
+ * A whole round trip is one move, which keeps the search small. The first round trip of a ballot reaches a majority.
+ * Each message of its second one arrives at any later time, or never. The third ballot runs to its end.
+ */
+function _movesIn(world: _World): _Move[] {
+  const start = (label: string, change: Partial<_World>): _Move => ({
+    label,
+    state: { ...world, states: { ...world.states }, told: [...world.told], ...change },
+    events: [],
+  });
+  const arrivals = world.late.map((letter, i) => {
+    const { from, to, message } = letter;
+    const move = start(`${to} receives ${JSON.stringify(message)} from ${from}.`, {
+      late: world.late.toSpliced(i, 1),
+    });
+    _deliver(move, _act(move, to, letter), [from]);
+    return move;
+  });
+  const asked = world.asked + 1;
+  // A third ballot can only contradict a client that has an answer.
+  const proposers = [["A"], _cluster, world.told.length > 0 ? _cluster : []][world.asked] ?? [];
+  const ballots = proposers.flatMap((node) =>
+    _cluster
+      .filter((other) => other !== node)
+      .map((partner) => {
+        const majority = [node, partner];
+        const move = start(`Client c${asked} asks ${node}, which reaches ${partner}.`, { asked });
+        let letters = _deliver(move, _deliver(move, _act(move, node), majority), [node]);
+        if (asked < 3) return { ...move, state: { ...move.state, late: [...world.late, ...letters] } };
+        for (let hop = 0; hop < 4; hop++) letters = _deliver(move, letters, majority);
+        return { ...move, state: { ...move.state, states: {}, late: [] } };
+      }),
+  );
+  return [...arrivals, ...ballots];
+}
+
+/** The same events as a run that can be drawn, 2 ms apart. */
+function _caseOf(events: _Event[]): _Case {
+  const faults = events
+    .flatMap(({ sent }, sentAt) => sent.map((letter) => ({ letter, sentAt })))
+    .map(({ letter, sentAt }, i, all) => {
+      const { from, to } = letter;
+      const nth = all
+        .slice(0, i + 1)
+        .filter((one) => one.letter.from === from && one.letter.to === to).length;
+      const arrivesAt = events.findIndex(({ received }) => received === letter);
+      return arrivesAt < 0
+        ? drop(from, to, { nth })
+        : delay(from, to, { nth, forMs: 2 * (arrivesAt - sentAt) });
+    });
+  return {
+    nodes: 3,
+    asks: events.flatMap(({ node, received }, i): _Case["asks"] => (received ? [] : [[node, 1 + 2 * i]])),
+    asksOnce: true,
+    network: { latency: constant({ ms: 1 }) },
+    faults,
+    values: _values,
+    story: "Some messages are lost, and others arrive late. ",
+  };
+}
+
+function _exploreBallots() {
+  const states = Object.fromEntries(_cluster.map((node) => [node, _handlers.init(_contextOf(node, 0))[0]]));
+  let world: _World = { states, late: [], asked: 0, told: [] };
+  const { verdict } = explore<_World>(
+    {
+      initial: [world],
+      next: (before) => _movesIn(before).map(({ label, state }) => ({ label, state })),
+      always: { "all clients get the same value": ({ told }) => told.length <= 1 },
+    },
+    // About three times the solution's states. A larger design is not wrong, so it passes if these have no mistake.
+    { limits: { states: 16_000 } },
+  );
+  if (verdict.kind !== "illegal") return true;
+  const labels = verdict.counterexample.steps.slice(1).map(({ label }) => label);
+  const events: _Event[] = [];
+  for (const label of labels) {
+    const move = _movesIn(world).find((one) => one.label === label)!;
+    events.push(...move.events);
+    world = move.state;
+  }
+  // In the drawn run, timers may prevent the mistake.
+  const values = world.told.map((value) => JSON.stringify(value)).join(" and ");
+  return (
+    _failure(_caseOf(events)) ??
+    fails(`${labels.join(" ")} Clients are told that ${values} were chosen.`, { reason: "two values" })
+  );
+}
+
 judge(
   {
     "clients that ask one after another get the same proposed value": () =>
@@ -227,6 +374,8 @@ judge(
         calmAtMs: 3_100,
         story: `At ${5 * n} ms, the network splits into three parts for three seconds. A and D crash. `,
       })),
+    "on three nodes, a third ballot keeps the chosen value, in whichever order the proposals of two ballots arrive":
+      _exploreBallots,
   },
   { stopAtFailure: true },
 );

@@ -77,17 +77,20 @@ judge({
     );
   },
 
-  "quorums are safe and can be reached in clusters of any size": () =>
-    overInputs(careful.quorum, (pick) => {
-      const f = pick.integer(1, 100);
-      const replicas = 3 * f + 1;
-      return {
-        args: [replicas, f],
-        check(size) {
-          if (size + f > replicas)
-            return "If the faulty replicas are silent, the others never form a quorum.";
-          return 2 * size - replicas > f || "Two such quorums may share only faulty replicas.";
-        },
-      };
-    }),
+  "quorums are safe and can be reached with 3f + 1 replicas, and with more if the rule uses their number":
+    () =>
+      overInputs(careful.quorum, (pick) => {
+        const f = pick.integer(1, 100);
+        // The paper's rule assumes the smallest cluster, and ignores `replicas`.
+        const usesReplicas = careful.quorum(30 * f, f) !== careful.quorum(3 * f + 1, f);
+        const replicas = 3 * f + 1 + (usesReplicas ? pick.integer(0, 100) : 0);
+        return {
+          args: [replicas, f],
+          check(size) {
+            if (size + f > replicas)
+              return "If the faulty replicas are silent, the others never form a quorum.";
+            return 2 * size - replicas > f || "Two such quorums may share only faulty replicas.";
+          },
+        };
+      }),
 });

@@ -100,13 +100,14 @@ judge({
       tells,
       (pick) => {
         let seq = 0;
-        const all = pick.list(1, 15, () => _prepared(pick.integer(0, 1), "x", (seq += pick.integer(1, 2))));
+        const all = pick.list(1, 300, () => _prepared(pick.integer(0, 1), "x", (seq += pick.integer(1, 2))));
         const numberOf = ({ proposal }: Certificate) => proposal.vote.value.seq;
         return {
           args: [{ ...state, prepared: Object.fromEntries(all.map((one) => [numberOf(one), one])) }],
-          story: `A replica has certificates for the numbers ${all.map(numberOf).join(", ")}.`,
+          story: `A replica has certificates for ${all.length > 15 ? `${all.length} numbers` : `the numbers ${all.map(numberOf).join(", ")}`}.`,
           check(told) {
-            const missing = all.find((one) => !told.map(numberOf).includes(numberOf(one)));
+            const numbers = new Set(told.map(numberOf));
+            const missing = all.find((one) => !numbers.has(numberOf(one)));
             return (
               !missing || `It does not report number ${numberOf(missing)}, from view ${viewOf(missing)}.`
             );

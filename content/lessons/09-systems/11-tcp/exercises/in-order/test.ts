@@ -81,11 +81,33 @@ judge({
       { count: 500 },
     ),
 
-  "parts that B has used do not pile up in early": () => {
+  "parts that arrive in their order do not pile up in early": () => {
     const { text, early } = _heard([0, "Hello "], [6, "there "], [12, "you"]);
     return (
       !early.some(({ seq }) => seq === 0) ||
       `After three parts in their order, B has “${text}”, and early still lists the first one.`
     );
   },
+  "hundreds of early parts are all kept, and leave early once B has used them": () =>
+    overInputs(
+      (count: number) => _heard(...Array.from({ length: count }, (_, i) => [(i + 1) % count, "a"] as const)),
+      (pick) => {
+        const count = pick.integer(2, 300);
+        return {
+          args: [count],
+          story: `A sends ${count} parts of one letter each, and the first one arrives last.`,
+          check({ text, early }) {
+            if (text.length !== count)
+              return fails(`B's text then has the length ${text.length}.`, { reason: "dropped" });
+            return (
+              early.length <= 1 ||
+              fails(`B has the whole text, but early still lists ${early.length} parts.`, {
+                reason: "piles up",
+              })
+            );
+          },
+        };
+      },
+      { count: 20 },
+    ),
 });

@@ -39,7 +39,7 @@ function _play({ customers, faults = [], duplication = 0, untilMs = 1_100 }: _Sc
     failures: crashStop({ f: 1 }),
     links: links({ latency: uniform({ betweenMs: [1, 20] }), loss: 0, duplication }),
   });
-  const workload = scripted(lines, { patienceMs: 30_000 });
+  const workload = scripted(lines, { patienceMs: untilMs + 30_000 });
   return simulate(boxOffice, {
     nodes: _servers,
     model,
@@ -115,6 +115,16 @@ const _races = [10, 15, 30, 500].flatMap((atMs) =>
 );
 const _everywhere = _servers.map((at) => ({ at }));
 const _twice = (scene: _Scene) => ({ ...scene, duplication: 0.5 });
+
+/** Eva buys seat 0, and others buy the next seats. After a pause, somebody asks B for hers. */
+function _sellAgain(others: number, pauseMs: number) {
+  const buyers = Array.from({ length: 1 + others }, (_, seat) => ({ at: "A", atMs: 10 + 25 * seat, seat }));
+  const atMs = buyers.at(-1)!.atMs + pauseMs;
+  return _check(
+    [{ customers: [...buyers, { at: "B", atMs, seat: 0 }], untilMs: atMs + 1_100 }],
+    (answers) => _allBuy(answers.slice(0, -1)) ?? _exactlyOne([answers[0], answers.at(-1)]),
+  );
+}
 
 judge({
   "customers who want different seats all get them": () => _check(_ownSeats, _allBuy),
@@ -218,4 +228,8 @@ judge({
         _verdictOn(run, customers, ([alone, ...rivals]) => _atMostOne(rivals) ?? _allBuy([alone])),
     });
   },
+  "a seat stays sold after 120 other sales": () => _sellAgain(120, 2_000),
+  "a seat stays sold for five minutes": () => _sellAgain(0, 310_000),
+  "a seat is sold after a cut of two minutes": () =>
+    _check([{ customers: [{ at: "A" }], faults: [_cutOff("A", 0, 130_000)], untilMs: 131_100 }], _allBuy),
 });
