@@ -65,3 +65,15 @@ test("a sample stays within the goal's moves, and counts each play once", () => 
   expect(listRefutations(attacks, attacks.sample(1_500))).toEqual([]);
   expect(attacks.plays).toBe(4 + 6 + 4);
 });
+
+test("a listed attack that the budget has not reached is not called impossible", () => {
+  const repair = {
+    text: "",
+    moves: { "Lose the first": { lose: "Copy0" }, "Lose the second": { lose: "Copy1" } },
+    attacks: [["Lose the first"], ["Lose the second"]],
+  };
+  const attacks = openAttacks(sendCopies(2, 1).drawn({ goal: { text: "", moves: 1, repair } }));
+  attacks.enumerate().next();
+  expect(attacks.report(0, true)).toMatchObject({ isFinished: false, tried: { everything: { plays: 1 } } });
+  expect(attacks.report(0, true).impossibleMove).toBeUndefined();
+});

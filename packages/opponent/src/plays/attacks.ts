@@ -47,19 +47,20 @@ export class Attacks {
     for (const branch of queue) {
       this.completeMoves = movesIn(branch.turns).length;
       const play = player.repeat(branch.turns);
-      for (const [choices] of branch.plans) if (!this.made.has(choices!)) this.made.set(choices!, new Set());
       for (const move of new Set(branch.plans.flatMap((plan) => plan[0]!))) {
         const fitting = branch.plans.filter((plan) => plan[0]!.includes(move));
         const plans = fitting.filter((plan) => plan.length > 1).map((plan) => plan.slice(1));
         let { isPlain } = branch;
         for (const next of this.enumerateOutcomes(play, move, isPlain)) {
-          for (const [choices] of fitting) this.made.get(choices!)!.add(move);
+          for (const [choices] of fitting) this.reach(choices!).add(move);
           this.plays++;
           yield next;
           if (plans.length > 0) queue.push({ turns: next.turns, plans, isPlain });
           isPlain = false;
         }
       }
+      // The budget can end at any play, so a turn without a move counts only now.
+      for (const [choices] of branch.plans) this.reach(choices!);
     }
     this.isFinished = true;
   }
@@ -109,6 +110,13 @@ export class Attacks {
       events: { spent: player.spent, limit },
       ...(impossible && { impossibleMove: impossible }),
     };
+  }
+
+  /** Notes that the search has reached this turn, and returns the moves that it has made there. */
+  private reach(choices: Plan[number]): Set<OpponentMove> {
+    const moves = this.made.get(choices) ?? new Set();
+    this.made.set(choices, moves);
+    return moves;
   }
 
   private *enumerateOutcomes(play: Play, move: OpponentMove, isPlain: boolean): Generator<Play> {
