@@ -151,7 +151,7 @@ function _pickAuction(pick: Picker, timing: Timing, deltaMs: number, slowestMs: 
 }
 
 function _pickBounded(pick: Picker) {
-  const deltaMs = pick.integer(10, 5_000);
+  const deltaMs = pick.integer(1, 5_000);
   const rules = [_sellsOnce, _sellsToBest, _sellsPromptly];
   return _pickAuction(pick, synchronous({ deltaMs }), deltaMs, deltaMs, rules);
 }

@@ -130,7 +130,7 @@ function _check(flawIn: typeof _wrongDecision) {
 
 /** Ann often asks for all that she may have, or for a dollar more. */
 function _pickDay(pick: Picker) {
-  const balance = pick.integer(1, 100_000);
+  const balance = pick.integer(0, 100_000);
   const limit = pick.integer(0, 100_000);
   let rest = Math.min(balance, limit);
   const ann = pick.list(1, 120, () => {
@@ -139,7 +139,7 @@ function _pickDay(pick: Picker) {
     if (rest + amount >= 0) rest += amount;
     return amount;
   });
-  const bob = pick.oneOf<number[]>([[], [-balance], [pick.integer(1, 100_000)]]);
+  const bob = pick.oneOf<number[]>([[], [-balance || 1], [pick.integer(1, 100_000)]]);
   const day = { balance, limit, ann: _visits(ann), bob: _visits(bob) };
   return {
     args: [day] as const,

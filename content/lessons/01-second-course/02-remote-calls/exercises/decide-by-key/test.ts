@@ -60,6 +60,32 @@ const _rough = {
   until: { timeMs: 3000 },
 };
 
+/** Two different pairs of client and key give the same text if they are joined with `separator`. */
+function _pickLookalikes(pick: Picker) {
+  const separator = pick.oneOf(["", ...":/-_ |,.#"]);
+  const pairs = ["shop", `shop${separator}1`, "Shop"].flatMap((client) =>
+    ["2", `1${separator}2`, "2 ", "", "constructor"].map((key) => ({ client, key })),
+  );
+  const own = pick.oneOf([pairs[1]!, pick.oneOf(pairs)]);
+  const cents = pick.integer(0, 10 ** 10);
+  const table = pairs
+    .filter((pair) => pair !== own && pick.oneOf([false, true, true]))
+    .map(({ client, key }, i): Entry => ({
+      client,
+      key,
+      cents,
+      result: pick.oneOf([`receipt ${i + 2}`, null]),
+    }));
+  const [stored, decision] = pick.oneOf<[Pick<Entry, "cents" | "result"> | null, Decision]>([
+    [null, "execute"],
+    [{ cents, result: null }, "wait"],
+    [{ cents, result: "receipt 1" }, { replay: "receipt 1" }],
+    [{ cents: cents + 1, result: "receipt 1" }, "reject"],
+  ]);
+  if (stored) table.splice(pick.integer(0, table.length), 0, { ...own, ...stored });
+  return { args: [table, { ...own, cents }] as const, expected: decision };
+}
+
 judge({
   "the shop's payment with a new key is executed, even if another one had the same amount": () =>
     _every(
@@ -96,4 +122,6 @@ judge({
     overSeeds(keyedBank(decide, 150), _rough, { count: 30 }),
   "a copy also gets its result from a table with thousands of entries": () =>
     overInputs(_decideOnCopy, _pickCopy, { count: 30 }),
+  "the decision is right among clients and keys that look alike": () =>
+    overInputs(decide, _pickLookalikes, { count: 500 }),
 });

@@ -1,5 +1,5 @@
 import { explore } from "lightcone/checkers";
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 
 type _World = {
   outbox: Parameters<typeof nextId>[0];
@@ -79,6 +79,36 @@ function _clearsBacklog(length: number) {
   return true;
 }
 
+/** The rows of a batch commit together, when the relay has finished the batch before. */
+function _publishInBatches(batches: number[][]) {
+  let outbox: _World["outbox"] = { rows: [], cursor: 0 };
+  for (const ids of batches) {
+    const rows = [...outbox.rows, ...ids.map((id) => ({ id, sent: false }))].sort((a, b) => a.id - b.id);
+    outbox = { ...outbox, rows };
+    for (const id of ids) {
+      const picked = nextId(outbox);
+      if (picked !== id) return `When row ${id} is the oldest that waits, nextId returns ${picked}.`;
+      outbox = afterConfirmation(beforePublishing(outbox, id), id);
+    }
+    const extra = nextId(outbox) ?? null;
+    if (extra !== null) return `When all rows are confirmed, nextId returns ${extra}.`;
+  }
+  return true;
+}
+
+function _pickLateRows(pick: Picker) {
+  const step = pick.integer(1, 10 ** 9);
+  const late = pick.integer(1, 40);
+  const early = pick.integer(1, 1_200);
+  const ids = Array.from({ length: late + early + 1 }, (_, i) => 1 + i * step);
+  const batches = [ids.slice(late, -1), [...ids.slice(0, late), ids.at(-1)!]];
+  return {
+    args: [batches] as const,
+    story: `The ids start at 1, and grow by ${step}. The relay publishes ${early} of the rows, and then the ${late} before them and one newer row commit.`,
+    check: (outcome: ReturnType<typeof _publishInBatches>) => outcome,
+  };
+}
+
 judge({
   "without failures, three rows that commit in order are then published once each, oldest first": () =>
     _explored({ ids: [1, 2, 3], crashes: 0, inOrder: true }),
@@ -114,4 +144,6 @@ judge({
 
   "a backlog of 30 rows is published completely, oldest first": () => _clearsBacklog(30),
   "so is a backlog of 1,200 rows": () => _clearsBacklog(1_200),
+  "rows that commit long after many later ones are still published, oldest first": () =>
+    overInputs(_publishInBatches, _pickLateRows, { count: 30 }),
 });

@@ -1,4 +1,12 @@
-import { fails, judge, overFaults, privateSeed, type Strike } from "lightcone/checkers/judge";
+import {
+  fails,
+  judge,
+  overFaults,
+  overInputs,
+  type Picker,
+  privateSeed,
+  type Strike,
+} from "lightcone/checkers/judge";
 import { defineServices, type Service, type ServiceState } from "lightcone/services";
 import {
   clog,
@@ -12,8 +20,11 @@ import {
   simulate,
 } from "lightcone/simulation";
 
+const _dayMs = 86_400_000;
+const _book = { id: 7, cents: 900 };
+
 type _Day = {
-  orders?: readonly number[];
+  orders?: readonly (typeof _book)[];
   isDeclined?: boolean;
   takesMs?: number;
   /** Whether a proxy replaces the first reply with a 504. */
@@ -29,6 +40,7 @@ type _Day = {
 
 const _bank =
   ({
+    orders = [_book],
     isDeclined = false,
     takesMs = 30,
     hasProxyError = false,
@@ -46,7 +58,8 @@ const _bank =
       report({ charges, mostPerSecond });
       const key = request.headers.get("Idempotency-Key") ?? crypto.randomUUID();
       const { cents } = await request.json();
-      if (cents !== 900) return new Response("The order costs 900 cents", { status: 400 });
+      if (!orders.some((order) => order.cents === cents))
+        return new Response("No order has this price", { status: 400 });
       const isNew = !statuses.has(key);
       if (isNew) {
         statuses.set(key, 409);
@@ -96,11 +109,11 @@ function _caption({ node, message, sent: [next], before, state }: SceneEvent<Par
 }
 
 function _play(day: _Day) {
-  const { orders = [7], faults = [], events = 6_000 } = day;
+  const { orders = [_book], faults = [], events = 6_000 } = day;
   const shop: Service = async ({ report }) => {
     const results: string[] = [];
-    for (const id of orders) {
-      results.push(await payFor({ id, cents: 900 }).catch(_unlessBug));
+    for (const order of orders) {
+      results.push(await payFor({ ...order }).catch(_unlessBug));
       report({ results });
     }
   };
@@ -126,7 +139,7 @@ function _play(day: _Day) {
     faults,
     seed: privateSeed(1),
     // The task sets no deadline, so a long backoff is fine.
-    until: { timeMs: 86_400_000, events },
+    until: { timeMs: 3 * _dayMs, events },
   });
 }
 
@@ -213,6 +226,32 @@ const _longDays: Record<string, _Day> = {
 
 const _slowDay = (seed: number): _Day => ({ takesMs: 400, isDeclined: seed % 3 === 0 });
 
+/** The digits of the last two orders are the same if id and price are written in a row. */
+function _pickOrders(pick: Picker) {
+  const id = pick.integer(0, 10 ** 12);
+  const cents = pick.integer(1, 10 ** 7);
+  const orders = [
+    { id, cents },
+    { id: id + pick.oneOf([pick.integer(1, 10 ** 12), 10 ** 9, 2 ** 32]), cents },
+    ...pick.oneOf([
+      [],
+      [
+        { id: 10 ** 13 + 1, cents: 1_900 },
+        { id: 10 ** 14 + 11, cents: 900 },
+      ],
+    ]),
+  ];
+  const downMs = pick.integer(15, 2 * _dayMs);
+  const faults = [crash("shop", { atMs: 25 }), restart("shop", { atMs: 25 + downMs })];
+  const day: _Day = { orders, faults };
+  const listed = orders.map((order) => `${order.id} (${order.cents} cents)`).join(", ");
+  return {
+    args: [day] as const,
+    story: `The orders are ${listed}, and the shop is down for ${downMs} ms.`,
+    check: (run: _Run) => _isSettled(run, day),
+  };
+}
+
 judge({
   "on a calm day, an order is paid or declined as the bank says": () => _settles({}, { isDeclined: true }),
   "an order is paid although a request is lost": () =>
@@ -221,7 +260,7 @@ judge({
     _settles({ faults: [drop("bank", "shop", { nth: 1 })] }),
   "an order is paid once although the shop crashes": () =>
     _settles({ faults: [crash("shop", { atMs: 25 }), restart("shop", { atMs: 200 })] }),
-  "two orders with the same price are both paid": () => _settles({ orders: [7, 8] }),
+  "two orders with the same price are both paid": () => _settles({ orders: [_book, { ..._book, id: 8 }] }),
   "the shop waits for the result of a slow payment": () =>
     _settles({ takesMs: 700 }, { takesMs: 700, isDeclined: true }),
   "the shop finds out the result after an error of a proxy": () =>
@@ -262,4 +301,6 @@ judge({
     }
     return true;
   },
+  "other orders are paid once each, however long the shop is down": () =>
+    overInputs(_play, _pickOrders, { count: 40 }),
 });

@@ -25,14 +25,13 @@ const _other = (pool: Pool) => {
 
 /** Picks a timeout first, and gives the pool the threads for it. */
 function _pickPool(pick: Picker) {
-  const perSecond = pick.integer(1, 100_000);
+  const perSecond = pick.integer(1, pick.oneOf([20, 100_000]));
   const normalMs = pick.integer(1, 5_000);
   const stuckShare = pick.integer(1, 1_000) / 1_000;
   const busyWith = (timeoutMs: number) =>
     (perSecond * (stuckShare * timeoutMs + (1 - stuckShare) * normalMs)) / 1_000;
   const busy = busyWith(normalMs + pick.integer(1_000, 3_600_000));
-  // In a smaller pool, an answer that rounds to whole threads would miss the mark.
-  const threads = Math.max(100, Math.ceil(busy / 0.8));
+  const threads = Math.ceil(busy / 0.8);
   return {
     args: [{ threads, perSecond, normalMs, stuckShare }] as const,
     check(timeoutMs: number) {

@@ -90,8 +90,8 @@ function _survivesLosses(fromMs: number, counted: number, earlier: Fault[]) {
   );
 }
 
-function _recovers(freezeAtMs: number) {
-  const { served, waiting } = _run(freezeAtMs + 62_000, _sample, [_freeze(freezeAtMs)]);
+function _recovers(freezeAtMs: number, earlier: Fault[] = []) {
+  const { served, waiting } = _run(freezeAtMs + 62_000, _sample, [...earlier, _freeze(freezeAtMs)]);
   const sentence = `A minute after the freeze, ${served} of ${_sample} customers are served, and the database's queue is ${waiting} long.`;
   const reason = waiting > 40 ? "grows" : waiting > 2 ? "slow" : "short queue";
   return served === _sample || fails(sentence, { reason });
@@ -104,7 +104,8 @@ judge(
     "a minute after a freeze, every customer is served again": () => _recovers(5_000),
     "this also holds if the freeze comes after five quiet minutes": () => _recovers(300_000),
     "after the freeze, the shop still copes with lost queries": () =>
-      _survivesLosses(67_000, _sample, [_freeze(5_000)]),
+      _survivesLosses(67_000, 400, [_freeze(5_000)]),
+    "the shop also recovers from a second freeze": () => _recovers(70_000, [_freeze(5_000)]),
   },
   { stopAtFailure: true },
 );

@@ -34,15 +34,30 @@ const _critical = (size: _Size) => {
   return share >= 0.99 || `Only ${Math.floor(100 * share)}% of the critical requests are answered in time.`;
 };
 
+function _pickSize(pick: Picker): _Size {
+  const timeoutMs = pick.integer(150, 60_000);
+  return { capacity: pick.integer(Math.ceil(60_000 / timeoutMs), 100_000), timeoutMs };
+}
+
 /** The last request of a burst that the server can clear in a third of the timeout. */
 function _pickBurst(pick: Picker) {
-  const timeoutMs = pick.integer(150, 60_000);
-  const capacity = pick.integer(Math.ceil(60_000 / timeoutMs), 100_000);
+  const { capacity, timeoutMs } = _pickSize(pick);
   const waiting = pick.integer(0, Math.floor((capacity * timeoutMs) / 3_000) - 1);
   return { args: [pick.oneOf([false, true]), { waiting, capacity, timeoutMs }] as const, expected: true };
 }
 
 const _usual = { capacity: 100, timeoutMs: 1_000 };
+
+/** Under overload, the queue stays as long as the rule allows. */
+function _pickLongQueue(pick: Picker) {
+  const size = _pickSize(pick);
+  const waiting = Math.ceil((1.2 * size.capacity * size.timeoutMs) / 1_000);
+  return {
+    args: [pick.oneOf([false, true]), { waiting, ...size }] as const,
+    check: (isAdmitted: boolean) =>
+      !isAdmitted || "With a queue of this length, every answer comes too late.",
+  };
+}
 
 judge({
   "a short burst is not refused": () => _burst(_usual),
@@ -67,4 +82,7 @@ judge({
   },
 
   "much larger servers also accept a short burst": () => overInputs(admits, _pickBurst),
+
+  "servers of other sizes also keep their queues shorter than the timeout": () =>
+    overInputs(admits, _pickLongQueue),
 });

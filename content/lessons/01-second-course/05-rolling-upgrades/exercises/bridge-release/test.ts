@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 import { defineServices, type Service, type ServiceState } from "lightcone/services";
 import { delay, type PictureOptions, scripted, simulate, type StateView } from "lightcone/simulation";
 
@@ -159,6 +159,24 @@ const _readersAfter = (writes: _Write[]): _Name[] =>
 const _every = (outcomes: ReturnType<typeof _reads>[]) =>
   outcomes.find((outcome) => outcome !== true) ?? true;
 
+/** Version 3 starts only after version 2 has saved the order. A price often returns, or changes by one cent. */
+function _pickChanges(pick: Picker) {
+  const cents = pick.integer(0, 10 ** 11);
+  const pickWrite = (...writers: _Name[]): _Write => [
+    pick.oneOf(writers),
+    pick.oneOf([cents, cents + 1, 100 * cents, pick.integer(0, 100_000)]) / 100,
+  ];
+  const writes = pick.list(1, 4, () => pickWrite("v1", "v2"));
+  const isUpgraded = pick.oneOf([false, true]);
+  if (isUpgraded) writes.push(["v2", writes.at(-1)![1]], ...pick.list(0, 4, () => pickWrite("v3", "v2")));
+  const reader = pick.oneOf<_Name>(["v2", isUpgraded ? "v3" : "v1"]);
+  return {
+    args: [reader, ...writes] as [_Name, ..._Write[]],
+    story: "The order starts at 5 euros.",
+    check: (outcome: ReturnType<typeof _reads>) => outcome,
+  };
+}
+
 judge({
   "version 2 reads an order that only version 1 has touched": () => _reads("v2"),
   "version 2 reads its own price": () => _reads("v2", ["v2", 12]),
@@ -192,4 +210,6 @@ judge({
     _every(_saves.flatMap((writes) => _readersAfter(writes).map((reader) => _reads(reader, ...writes)))),
   "the price is stored when setPrice returns, even if a message is late": () =>
     _every([1, 2, 3, 4].flatMap((nth) => [_readsAtOnce("v1", nth), _readsAtOnce("v3", nth)])),
+  "the last price is read after other series of changes": () =>
+    overInputs(_reads, _pickChanges, { count: 40 }),
 });

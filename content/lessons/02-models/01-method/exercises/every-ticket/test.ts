@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 import { type NodeView, simulate, synchronous, systemModel } from "lightcone/simulation";
 
 const _slow = systemModel({ timing: synchronous({ deltaMs: 200 }) });
@@ -43,6 +43,24 @@ const _mornings = Array.from({ length: 200 }, (_, i) => {
 });
 const _bad = _mornings.filter(({ expected }) => expected !== null);
 
+const _names = ["Anna", "Ann", "ann", "Joanna", "Ann Lee", "Änn", "Bob", "Bo", "null", "constructor"];
+
+const _isQuiet: typeof _isWell = (book, tickets) => Boolean(isBooked(book, tickets));
+
+function _pickMoment(pick: Picker) {
+  const names = pick.shuffled(_names);
+  const book = names[0]!;
+  const strangers = names.slice(1, 1 + pick.integer(0, names.length - 1));
+  const tickets = pick.shuffled([...strangers, ...pick.oneOf<string[]>([[], [book]])]);
+  return {
+    args: [book, tickets] as const,
+    story: `The book names "${book}", and the tickets are ${JSON.stringify(tickets)}.`,
+    check: (isQuiet: boolean) =>
+      isQuiet === (strangers.length === 0) ||
+      `Your property ${isQuiet ? "says that all is well" : "raises the alarm"}.`,
+  };
+}
+
 judge({
   "there is no alarm on a morning on which all is well": () => {
     const wrong = _mornings.find(({ expected, given }) => expected === null && given !== null);
@@ -60,4 +78,6 @@ judge({
     const late = _bad.find(({ expected, given }) => given !== null && given > expected!);
     return !late || fails(_violated, { reason: "late", shows: _missedAlarm(late.seed) });
   },
+
+  "the alarm is also right with other names, and with more tickets": () => overInputs(_isQuiet, _pickMoment),
 });

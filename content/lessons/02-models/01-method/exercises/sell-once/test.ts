@@ -1,5 +1,5 @@
 import { explore } from "lightcone/checkers";
-import { judge, overSeeds } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, overSeeds, type Picker } from "lightcone/checkers/judge";
 import { asynchronous, type NodeView, synchronous, systemModel } from "lightcone/simulation";
 
 const _slow = systemModel({ timing: synchronous({ deltaMs: 200 }) });
@@ -15,6 +15,35 @@ const _office = {
   },
 };
 
+const _names = ["Anna", "Ann", "ann", "Joanna", "Ann Lee", "Änn", "Bob", "Bo", "null", "constructor"];
+
+/** What the book says and what the customer is told, after each order. */
+function _sellInTurn(customers: string[]) {
+  let book: Owner = null;
+  return customers.map((customer) => {
+    const [next, answer] = sell(book, customer);
+    book = next;
+    return { customer, book: next, answer };
+  });
+}
+
+/** The buyer may get either answer if she orders again. */
+function _pickOrders(pick: Picker) {
+  const customers = pick.list(1, 300, () => pick.oneOf(_names));
+  const [buyer] = customers;
+  return {
+    args: [customers] as const,
+    story: `The orders come from ${customers.map((name) => `"${name}"`).join(", then ")}.`,
+    check(sales: ReturnType<typeof _sellInTurn>) {
+      if (sales[0]!.answer !== "Ticket") return "The first customer gets no ticket.";
+      const other = sales.find(({ customer, answer }) => customer !== buyer && answer === "Ticket");
+      if (other) return fails(`"${other.customer}" gets a ticket too.`, { reason: "other name" });
+      const slip = sales.find(({ book }) => book !== buyer);
+      return !slip || `The book then says ${JSON.stringify(slip.book)}.`;
+    },
+  };
+}
+
 judge({
   "the first customer gets the seat": () => {
     const refused = ["Ann", "Bob", "Carl"].find((customer) => sell(null, customer)[1] !== "Ticket");
@@ -29,4 +58,7 @@ judge({
       nodes: ["Office", "Ann", "Bob", "Carl"],
       model: systemModel({ timing: asynchronous() }),
     }),
+
+  "the first customer stays the only buyer, however alike the names are": () =>
+    overInputs(_sellInTurn, _pickOrders),
 });

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 import {
   agreement,
   crashing,
@@ -82,6 +82,19 @@ function _areEnough(rounds: number, f: number) {
 
 const _faultLimits = [1, 2, 3, 0, 4, 11, 24];
 
+const _addedRounds = (f: number) => howMany(f) - howMany(f - 1);
+
+/** Runs with that many nodes would take too long, so this compares with small limits, which the runs have tested. */
+function _pickLimit(pick: Picker) {
+  const f = pick.integer(3, 10_000);
+  return {
+    args: [f] as const,
+    story: `howMany(${f - 1}) is ${howMany(f - 1)}, and howMany(${f}) is ${howMany(f)}.`,
+    check: (added: number) =>
+      added === _addedRounds(2) || `But from f = 1 to f = 2, the rounds change by ${_addedRounds(2)}.`,
+  };
+}
+
 judge({
   "all nodes make the same decision if any one of four crashes, at any time": () => _isAlike(_worst(1)),
 
@@ -110,4 +123,7 @@ judge({
       `howMany(${f}) is ${howMany(f)}, and the nodes can still disagree after that many rounds.`
     );
   },
+
+  "the number of rounds follows the same pattern for any number of crashes": () =>
+    overInputs(_addedRounds, _pickLimit),
 });

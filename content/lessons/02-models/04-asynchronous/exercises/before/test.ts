@@ -34,10 +34,10 @@ function _pickPair(pick: Picker) {
   const nameOf = (node: number) => (node < 26 ? String.fromCharCode(65 + node) : `N${node + 1}`);
   const vectorOf = (counters: number[]) =>
     Object.fromEntries(counters.map((count, node) => [nameOf(node), count]));
-  const a = pick.list(2, 150, () => pick.integer(1, 1_000_000));
+  const a = pick.list(2, 600, () => pick.integer(1, 10 ** 10));
   const [ahead, other] = pick.shuffled([...a.keys()]) as [number, number];
   const isBefore = pick.oneOf([true, false]);
-  const b = a.with(ahead, a[ahead]! + pick.integer(1, 1_000_000));
+  const b = a.with(ahead, a[ahead]! + pick.integer(1, 10 ** 10));
   if (!isBefore) b[other]! -= pick.integer(1, a[other]!);
   return { args: [vectorOf(a), vectorOf(b)] as const, expected: isBefore };
 }
@@ -48,5 +48,6 @@ judge({
   "if it did not happen before, the answer is false": () =>
     _noneIs(({ a, b, isBefore }) => !isBefore && isEarlier(a, b), _isBothWays ? "both ways" : "one way"),
   "no two events happened before each other": () => _noneIs(({ a, b }) => isEarlier(a, b) && isEarlier(b, a)),
-  "the answer is also right with many nodes and large counters": () => overInputs(isEarlier, _pickPair),
+  "the answer is also right with many nodes and large counters": () =>
+    overInputs(isEarlier, _pickPair, { count: 120 }),
 });

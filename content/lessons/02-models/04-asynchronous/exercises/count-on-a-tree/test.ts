@@ -2,7 +2,9 @@ import { fails, judge, overInputs, type Picker, privateSeed } from "lightcone/ch
 import {
   adjacency,
   asynchronous,
+  delay,
   executionOf,
+  type Fault,
   type Run,
   scripted,
   simulate,
@@ -21,7 +23,7 @@ function _answerIn(run: Run) {
 }
 
 /** Asks for the total in one garage. Each cable, such as "AB", links two sensors. */
-function _count(cables: string[], seed: number) {
+function _count(cables: string[], seed: number, faults: Fault[] = []) {
   const nodes = [...new Set(cables.join(""))];
   const neighborsOf = (node: string) =>
     nodes.filter((other) => cables.includes(node + other) || cables.includes(other + node));
@@ -31,6 +33,7 @@ function _count(cables: string[], seed: number) {
   const run = simulate(treeSensor(cars[0]!), {
     nodes,
     seed: privateSeed(seed),
+    faults,
     versions: Object.fromEntries(nodes.map((node, level) => [node, treeSensor(cars[level]!)])),
     model: systemModel({
       timing: asynchronous(),
@@ -69,7 +72,7 @@ function _askEverywhere(cables: string[]) {
   return true;
 }
 
-/** Each further sensor is linked to an earlier one. */
+/** Each further sensor is linked to an earlier one. One message may be very late. */
 function _pickTree(pick: Picker) {
   const names = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
   const isBushy = pick.oneOf([true, false]);
@@ -77,8 +80,12 @@ function _pickTree(pick: Picker) {
     const steps = pick.integer(0, last);
     return names[isBushy ? steps : last - steps]! + names[last + 1]!;
   });
+  const [from, to] = pick.shuffled([...pick.oneOf(cables)]);
+  const faults = pick.list(0, 1, (): Fault =>
+    delay(from!, to!, { nth: 1, forMs: pick.integer(1, 3_600_000) }),
+  );
   return {
-    args: [cables, pick.integer(1, 1_000)] as const,
+    args: [cables, pick.integer(1, 1_000), faults] as [string[], number, Fault[]],
     story: `The links are ${cables.map((cable) => [...cable].join("–")).join(", ")}.`,
     check: (outcome: ReturnType<typeof _count>) => outcome,
   };

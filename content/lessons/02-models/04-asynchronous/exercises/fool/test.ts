@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 
 const _timeouts = [100, 1000, 60_000, 1_800_000, 365 * 86_400_000, 1999, 36_500 * 86_400_000];
 const _inWords = [
@@ -46,4 +46,14 @@ judge({
       })
     );
   },
+
+  "the trick also works for many other timeouts": () =>
+    overInputs(pongTakes, (pick) => {
+      const timeoutMs = pick.integer(1, 10 ** 15);
+      return {
+        args: [timeoutMs],
+        check: (takesMs) =>
+          _askedAtMs + takesMs >= timeoutMs || "Your Pong arrives in time, and A isn't fooled.",
+      };
+    }),
 });

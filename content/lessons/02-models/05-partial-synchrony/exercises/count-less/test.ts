@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 
 const _cases = [100, 500, 10_000, 86_400_000].flatMap((leaseMs) =>
   [0, 0.001, 0.01, 0.05, 0.1, 0.2].map((rho) => ({ leaseMs, rho })),
@@ -20,6 +20,22 @@ const _isDone =
     }
     return true;
   };
+
+function _pickLease(pick: Picker) {
+  const leaseMs = pick.integer(1, 10 ** 10);
+  const rho = pick.oneOf([pick.integer(0, 99) / 100, pick.integer(0, 990_000) / 1_000_000]);
+  return {
+    args: [leaseMs, rho] as const,
+    check(countedMs: number) {
+      const serverTakes = leaseMs / (1 + rho);
+      const stopsAfter = (ms: number) => ms / (1 - rho);
+      if (!(stopsAfter(countedMs) <= serverTakes * (1 + 1e-9)))
+        return "A slow holder is still working when a fast server takes the lock back.";
+      const allowedMs = Math.max(countedMs / 0.999, countedMs + 1);
+      return stopsAfter(allowedMs) >= serverTakes * (1 - 1e-9) || "The holder stops earlier than it has to.";
+    },
+  };
+}
 
 judge({
   "the holder stops in time if its clock is up to 20 % slow": _isDone((rho) => ({
@@ -52,4 +68,7 @@ judge({
     (rho) => ({ holder: 1 - rho, server: 1 + rho }),
     [{ leaseMs: 1_000, rho: 0.5 }],
   ),
+
+  "the holder stops at the right time with other leases and other clocks": () =>
+    overInputs(holderMs, _pickLease),
 });
