@@ -82,7 +82,12 @@ judge({
       terminationRule,
       (pick) => {
         const phases = pick.oneOf(Object.values(_phasesBefore));
-        const view: Phase[] = ["prepared", ...pick.list(0, 30, () => pick.oneOf(phases))];
+        // One answer among many may be the only one that knows more.
+        const others = [
+          ...pick.list(0, 30, () => pick.oneOf(phases)),
+          ...pick.list(0, 120, (): Phase => "prepared"),
+        ];
+        const view: Phase[] = ["prepared", ...pick.shuffled(others)];
         const possible = Object.keys(_phasesBefore).filter((outcome) =>
           view.every((phase) => _phasesBefore[outcome]!.includes(phase)),
         );

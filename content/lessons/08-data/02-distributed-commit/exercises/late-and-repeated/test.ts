@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 
 const _sagas = ["Ann", "Ben", "Cem"];
 const _messages = _sagas.flatMap((saga) => [`Book ${saga}`, `Cancel ${saga}`]);
@@ -68,4 +68,18 @@ judge({
       "Cancel Ann, then a Cancel from each of 1,100 other sagas, then Book Ann",
     );
   },
+  "the service is right after many messages of sagas with similar ids": () =>
+    overInputs(_deliver, (pick) => {
+      const rooms = pick.integer(0, 20);
+      const last = pick.integer(0, 30);
+      const messages = pick.list(1, 100, () => {
+        const saga = `${pick.oneOf(["s", "S", ""])}${pick.integer(0, last)}`;
+        return `${pick.oneOf(["Book", "Cancel"])} ${saga}`;
+      });
+      return {
+        args: [rooms, messages] as const,
+        story: "Sagas have similar ids.",
+        check: (verdict) => verdict,
+      };
+    }),
 });

@@ -91,4 +91,20 @@ judge({
         check: (merged) => _has(merged, left.map(_name).sort()),
       };
     }),
+  "a tag is not mistaken for one of a node with a similar name": () =>
+    overInputs(
+      _merge,
+      (pick) => {
+        const adders = ["A", "A1", "a"].flatMap((node) => pick.list(0, 40, () => node));
+        const all = adders.reduce((set, node, i) => addTo(set, `item${i + 1}`, node), _empty);
+        const removed = all.tags.filter(() => pick.oneOf([false, true]));
+        const rest = removed.reduce((set, { element }) => removeFrom(set, element), all);
+        return {
+          args: [all, rest],
+          story: `Two copies have {${all.tags.map(_name).join(", ")}}, from the nodes A, A1 and a. One removes {${removed.map(_name).join(", ")}}.`,
+          check: (merged) => _has(merged, rest.tags.map(_name).sort()),
+        };
+      },
+      { count: 40 },
+    ),
 });

@@ -55,7 +55,7 @@ function _afterExchange(steps: _Step[]) {
 function _afterBursts(likes: number[], unlikes: number) {
   const repeat = (times: number, update: typeof _like, node: string, copy: _Copy) =>
     Array.from({ length: times }).reduce((before: _Copy) => update(before, node), copy);
-  const [atA, ...others] = likes.map((times, i) => repeat(times, _like, "ABCDEF"[i]!, _empty));
+  const [atA, ...others] = likes.map((times, i) => repeat(times, _like, i === 0 ? "A" : `A${i}`, _empty));
   return _value(others.reduce((a, b) => _merge(a, b), repeat(unlikes, _unlike, "A", atA!)));
 }
 
@@ -105,15 +105,31 @@ judge({
     overInputs(
       _afterBursts,
       (pick) => {
-        const likes = pick.list(1, 6, (i) => pick.integer(1, i === 0 ? 1_500 : 20));
+        const likes = pick.list(1, 15, (i) => pick.integer(1, i === 0 ? 1_500 : 20));
         const sum = likes.reduce((a, b) => a + b);
         const unlikes = pick.integer(0, sum);
         return {
           args: [likes, unlikes],
-          story: `The nodes from A on get ${likes.join(", ")} likes. A gets ${unlikes} unlikes, and merges the other copies.`,
+          story: `The nodes A, A1, A2 and so on get ${likes.join(", ")} likes. A gets ${unlikes} unlikes, and merges the other copies.`,
           check: (shown) => shown === sum - unlikes || `It shows ${shown} instead of ${sum - unlikes}.`,
         };
       },
       { count: 16 },
     ),
+  "the count is right after a rush of likes and unlikes at one node": () => {
+    // A copy that lists every update would take minutes for the larger rush.
+    const sample = Array.from({ length: 500 }).reduce(
+      (copy: _Copy) => _unlike(_like(copy, "A"), "A"),
+      _empty,
+    );
+    const size = JSON.stringify(sample, (_, part) =>
+      part instanceof Set || part instanceof Map ? [...part] : typeof part === "bigint" ? String(part) : part,
+    ).length;
+    const unlikes = size < 200 ? 110_000 : 1_100;
+    const shown = _afterBursts([unlikes + 1, 1], unlikes);
+    return (
+      shown === 2 ||
+      `A gets ${unlikes + 1} likes and ${unlikes} unlikes, and merges a copy with one like. It shows ${shown} instead of 2.`
+    );
+  },
 });

@@ -213,6 +213,16 @@ judge(
         [delay("A", "C", { nth: 1, forMs: 5_000 })],
         7_000,
       ),
+    "any character can be typed, also backward, and be deleted elsewhere": () => {
+      const characters = Array.from({ length: 95 }, (_, i) => String.fromCharCode(32 + i));
+      const typed = characters.flatMap((character, i) => _type("A", 30 + 15 * i, 1, character));
+      return _endsWith(
+        [`[${characters.toReversed().slice(1).join("")}]`],
+        [..._type("A", 0, 0, "[]"), ...typed, _delete("B", 2_700, 1)],
+        [],
+        4_000,
+      );
+    },
   },
   { stopAtFailure: true },
 );

@@ -114,6 +114,12 @@ judge(
         isolate("N10", { atMs: 0, forMs: 1_000 }),
         clog("N14", "N10", { atMs: 1_000, forMs: 60 }),
       ]),
+    "five neighbors join in the same gap, although messages are lost": () =>
+      _closes([7, 13], [8, 9, 10, 11, 12], lossy({ probability: 0.1 })),
+    "a newcomer that was cut off finds its place behind four others": () =>
+      _closes([7, 40], [8, 9, 10, 11, 12], lossy({ probability: 0 }), [
+        isolate("N8", { atMs: 0, forMs: 1_000 }),
+      ]),
   },
   { stopAtFailure: true },
 );

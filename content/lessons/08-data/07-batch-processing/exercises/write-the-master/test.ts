@@ -1,4 +1,4 @@
-import { fails, judge, privateSeed } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, privateSeed } from "lightcone/checkers/judge";
 import {
   crash,
   crashStop,
@@ -144,6 +144,25 @@ judge(
           ]),
         ),
         2_000,
+      ),
+    "the job survives slow workers of any speed, and crashes at any moment": () =>
+      overInputs(
+        (scene: _Scene) => _finishes([scene], 2_000),
+        (pick) => {
+          const taskMs: Record<string, number> = {};
+          const crashMs: Record<string, number> = {};
+          for (const worker of pick.oneOf(_pairs)) {
+            const trouble = pick.oneOf(["none", "slow", "crash", "both"]);
+            if (trouble === "slow" || trouble === "both") taskMs[worker] = pick.integer(101, 3_900);
+            if (trouble === "crash" || trouble === "both") crashMs[worker] = pick.integer(1, 2_000);
+          }
+          return {
+            args: [{ taskMs, crashMs }],
+            story: "One worker stays healthy.",
+            check: (verdict) => verdict,
+          };
+        },
+        { count: 60 },
       ),
   },
   { stopAtFailure: true },

@@ -1,6 +1,15 @@
 import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { defineServices } from "lightcone/services";
-import { delay, executionOf, type Fault, type Run, scripted, simulate } from "lightcone/simulation";
+import {
+  asynchronous,
+  delay,
+  executionOf,
+  type Fault,
+  type Run,
+  scripted,
+  simulate,
+  systemModel,
+} from "lightcone/simulation";
 
 const _read = (client: string, atMs: number) => ({ client, atMs, at: "api", operation: { path: "/price" } });
 const _write = (client: string, atMs: number, price: number) => ({
@@ -14,8 +23,8 @@ type _Script = (ReturnType<typeof _read> | ReturnType<typeof _write>)[];
 const _run = (script: _Script, ...faults: Fault[]) =>
   simulate(defineServices({ api: priceApi, db: priceServer(10) }, { startDate: "2025-01-15" }), {
     nodes: ["api", "db"],
-    model: shopNetwork,
-    workload: scripted(script),
+    model: systemModel({ ...shopNetwork, timing: asynchronous() }),
+    workload: scripted(script, { patienceMs: 600_000 }),
     faults,
     until: { timeMs: Math.max(...script.map(({ atMs }) => atMs)) + 10_000 },
   }).drawn({
@@ -206,5 +215,19 @@ judge({
         };
       },
       { count: 20 },
+    ),
+  "an old answer of the database stays out of the cache, however late it is": () =>
+    overInputs(
+      (forMs: number, writes: number) => {
+        const changes = Array.from({ length: writes }, (_, i) => _write("Bob", 20 + 50 * i, 11 + i));
+        const lateMs = 50 * writes + forMs;
+        return _isFresh([_read("Ann", 0), ...changes, _read("Cleo", lateMs + 21)], _slowAnswer(1, lateMs));
+      },
+      (pick) => ({
+        args: [pick.integer(20, 130_000), pick.integer(1, 20)],
+        story: "The database's first answer arrives after all writes.",
+        check: (verdict) => verdict,
+      }),
+      { count: 16 },
     ),
 });
