@@ -215,10 +215,10 @@ judge({
   "merge: the result is correct for logs of any length": () =>
     overInputs(logRules.merge, (pick) => {
       const term = pick.integer(2, 12);
-      const shared = pick.list(0, 15, () => term - 1);
+      const shared = pick.list(0, 150, () => term - 1);
       const [ownTerm, leadersTerm] = pick.shuffled([term, term + 1]);
-      const own = [...shared, ...pick.list(0, 15, () => ownTerm!)];
-      const leaders = [...shared, ...pick.list(0, 15, () => leadersTerm!)];
+      const own = [...shared, ...pick.list(0, 150, () => ownTerm!)];
+      const leaders = [...shared, ...pick.list(0, 150, () => leadersTerm!)];
       const after = pick.integer(0, shared.length);
       const sent = leaders.slice(after, pick.integer(after, leaders.length));
       const args = [

@@ -1,4 +1,4 @@
-import { judge } from "lightcone/checkers/judge";
+import { judge, overInputs } from "lightcone/checkers/judge";
 import { type Options, raft, type Scene, standardRules, type State } from "lightcone/protocols/raft";
 
 /** With one entry in a message, an old entry can reach a follower without the leader's no-op. */
@@ -102,5 +102,21 @@ judge({
         [_notLate]: (_, { node, state }) =>
           `${node} leads term ${state.term}, and ${_copiesOf(state, state.log.entries.length)} of ${_sizeOf(state)} servers have its new entry. But it doesn't commit it. If the others are down, it never will.`,
       },
+    }),
+  "the rule holds in clusters of any size, and in any term": () =>
+    overInputs(commitsEntry, (pick) => {
+      const fewer = pick.integer(1, 50);
+      const more = fewer + pick.integer(1, 50);
+      const term = pick.integer(1, 100_000);
+      // If the terms are consecutive, or if every server has the entry, either answer is safe.
+      const later = term + pick.integer(2, 100_000);
+      const anyTerm = pick.oneOf([term, term + 1, later]);
+      return pick.oneOf([
+        { args: [more, more + fewer, term, term], expected: true },
+        { args: [fewer, fewer, term, term], expected: true },
+        { args: [more, more + fewer, term, later], expected: false },
+        { args: [fewer, more + fewer, term, anyTerm], expected: false },
+        { args: [fewer, 2 * fewer, term, anyTerm], expected: false },
+      ]);
     }),
 });

@@ -1,4 +1,4 @@
-import { judge } from "lightcone/checkers/judge";
+import { judge, overInputs } from "lightcone/checkers/judge";
 import { lastOf, type Message, type Place, type State, termAt } from "lightcone/protocols/raft";
 import type { SceneEvent } from "lightcone/simulation";
 
@@ -90,5 +90,21 @@ judge({
         [_fromStart]: _tell("refuses, and the leader can't go back any further"),
         [_fromMatch]: _tell("refuses, although the logs are equal up to there"),
       },
+    }),
+  "the rule holds for logs of any length, in any term": () =>
+    overInputs(acceptsEntries, (pick) => {
+      let term = pick.integer(1, 100_000);
+      const grow = () => pick.list(0, 150, () => (term += pick.oneOf([0, 0, 1])));
+      const shared = grow();
+      // After the shared entries, one log goes on in later terms than the other has.
+      const earlier = grow();
+      term += pick.integer(1, 100);
+      const [own, leaders] = pick.shuffled([earlier, grow()]).map((rest) => [...shared, ...rest]);
+      const index = pick.oneOf([
+        pick.integer(0, leaders!.length),
+        shared.length,
+        Math.min(shared.length + 1, leaders!.length),
+      ]);
+      return { args: [own!, index, leaders![index - 1] ?? 0], expected: index <= shared.length };
     }),
 });

@@ -1,4 +1,4 @@
-import { judge } from "lightcone/checkers/judge";
+import { judge, overInputs } from "lightcone/checkers/judge";
 import { lastOf, type Message, type Place, raft, standardRules, type State } from "lightcone/protocols/raft";
 import { effects } from "lightcone/simulation";
 
@@ -91,5 +91,18 @@ judge({
         [_freeVote]: (_, { node, from, state }) =>
           `${node} entered term ${state.term} when it refused an outdated log, so it still has its vote. But it refuses ${from} too, and nobody wins.`,
       },
+    }),
+  "the rule holds in any term, and for servers with similar names": () =>
+    overInputs(grantsVote, (pick) => {
+      const [candidate, rival] = pick.shuffled(["A", "A1", "a"]);
+      const term = pick.integer(1, 1_000_000);
+      const later = term + pick.integer(1, 1_000_000);
+      const anyone = pick.oneOf([null, candidate!, rival!]);
+      return pick.oneOf([
+        { args: [candidate!, later, term, anyone], expected: true },
+        { args: [candidate!, term, later, anyone], expected: false },
+        { args: [candidate!, term, term, null], expected: true },
+        { args: [candidate!, term, term, rival!], expected: false },
+      ]);
     }),
 });

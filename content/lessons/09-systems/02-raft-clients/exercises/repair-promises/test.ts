@@ -167,7 +167,7 @@ judge({
 
   "snapshot: it keeps the data and the session of every client": () =>
     overInputs(promiseRules.snapshot, (pick) => {
-      const clients = pick.list(1, 120, () => 1);
+      const clients = pick.list(1, 1_200, () => 1);
       const made = { ..._leaderWith().snapshot, machine: pick.integer(0, 9), sessions: _sessionsAt(clients) };
       return {
         args: [made],

@@ -51,14 +51,14 @@ judge({
   "the choice is right for any number of promises, and any values": () =>
     overInputs(choose, (pick) => {
       const values = pick.shuffled(["x", 0, ""]);
-      const last = { ballot: pick.integer(2, 200), value: pick.oneOf(values) };
+      const last = { ballot: pick.integer(2, 1_000_000), value: pick.oneOf(values) };
       const others = pick.list(1, 11, () => {
         const ballot = pick.integer(1, last.ballot - 1);
         return pick.oneOf([null, { ballot, value: values[ballot % 3]! }]);
       });
       const promises = pick
-        .shuffled([last, ...others])
-        .map((accepted, i) => ({ from: "ABCDEFGHIJKL"[i]!, accepted }));
-      return { args: [promises, "z"], expected: last.value };
+        .shuffled([...pick.list(1, 3, () => last), ...others])
+        .map((accepted, i) => ({ from: "ABCDEFGHIJKLMN"[i]!, accepted }));
+      return { args: [promises, pick.oneOf(["z", ...values])], expected: last.value };
     }),
 });

@@ -38,8 +38,8 @@ judge({
 
   "the lock works for lines of any length, with or without gaps": () =>
     overInputs(_watchedIn, (pick) => {
-      let number = -1;
-      const line = pick.list(1, 15, () => _znode((number += pick.integer(1, 200))));
+      let number = pick.oneOf([0, pick.integer(0, 2_000_000_000)]) - 1;
+      const line = pick.list(1, 150, () => _znode((number += pick.integer(1, 200))));
       return {
         args: [line],
         story: `The znodes are ${line.join(", ")}.`,

@@ -48,13 +48,16 @@ judge({
   "the second half gets at most 1,000 requests per second, in 100 partitions": _isServed(1),
   "the split works with few keys, many keys and idle keys": () =>
     overInputs(splitAt, (pick) => {
-      function half() {
-        const total = 1000 - pick.integer(0, 499);
-        const borders = [0, ...pick.list(0, 20, () => pick.integer(0, total)), total].sort((a, b) => a - b);
+      function half(total: number) {
+        const borders = [0, ...pick.list(0, 150, () => pick.integer(0, total)), total].sort((a, b) => a - b);
         return borders.slice(1).map((border, i) => border - borders[i]!);
       }
-      const loads = [...half(), ...half()];
-      const load = Object.fromEntries(loads.map((one, i) => [`key${String(i).padStart(2, "0")}`, one]));
+      const one = 1000 - pick.integer(0, 999);
+      const other = 1000 - pick.integer(0, one - 1);
+      const loads = pick.shuffled([one, other]).flatMap(half);
+      const load = Object.fromEntries(
+        loads.map((requests, i) => [`key${String(i).padStart(3, "0")}`, requests]),
+      );
       return {
         args: [load],
         check(key) {

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { exact, nakamoto } from "lightcone/protocols/bitcoin";
 
 const _answers = [0.05, 0.1, 0.17, 0.2, 0.26, 0.3, 0.38, 0.45, 0.125, 0.01, 0.0001].map((share) => ({
@@ -30,4 +30,20 @@ judge({
     const [first] = _tooMany;
     return !first || fails(`${_told(first)}, but one fewer would be enough.`, { reason: "too many" });
   },
+  "the number is right for any share": () =>
+    overInputs(
+      enough,
+      (pick) => {
+        const share = pick.oneOf([pick.integer(1, 4_500), 4_500 - pick.integer(0, 4_499)]) / 10_000;
+        return {
+          args: [share],
+          check(result) {
+            const blocks = Math.min(result, 2000);
+            if (exact(share, blocks) >= 0.001) return "At least one theft in a thousand succeeds.";
+            return exact(share, blocks - 1) >= 0.001 || "One block fewer would be enough.";
+          },
+        };
+      },
+      { count: 60 },
+    ),
 });

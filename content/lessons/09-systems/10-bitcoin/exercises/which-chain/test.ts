@@ -84,9 +84,12 @@ judge({
   },
   "the rule holds for chains of any length": () =>
     overInputs(isBetter, (pick) => {
-      const chain = (work: number) => ({ height: pick.integer(1, work), work }) as Placed;
-      const tip = chain(pick.integer(2, 1_000_000));
-      const candidate = chain(pick.oneOf([tip.work, tip.work + 1, tip.work - 1, pick.integer(1, 1_000_000)]));
+      // Work need not be a whole number, and may exceed 32 bits.
+      const unit = pick.oneOf([1, 2 ** -10, 2 ** 32]);
+      const chain = (units: number) => ({ height: pick.integer(1, units), work: units * unit }) as Placed;
+      const units = pick.integer(2, 1_000_000);
+      const tip = chain(units);
+      const candidate = chain(pick.oneOf([units, units + 1, units - 1, pick.integer(1, 1_000_000)]));
       return { args: [candidate, tip], expected: standardRules.isBetter(candidate, tip) };
     }),
 });

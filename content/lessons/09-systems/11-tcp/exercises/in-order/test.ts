@@ -110,4 +110,18 @@ judge({
       },
       { count: 20 },
     ),
+  "an early part is kept, however far ahead it is": () =>
+    overInputs(
+      (seq: number) => _heard([seq, "!"]),
+      (pick) => {
+        const seq = pick.integer(1, 100_000);
+        return {
+          args: [seq],
+          story: `The first part that arrives begins at position ${seq}.`,
+          check: ({ early }) =>
+            early.length > 0 || fails("B doesn't list it in early.", { reason: "dropped" }),
+        };
+      },
+      { count: 20 },
+    ),
 });

@@ -111,7 +111,9 @@ judge({
     overInputs(
       (events: _Event[]) => _timeoutAfter(timer, events),
       (pick) => {
-        const events = pick.list(1, 15, () => pick.oneOf<_Event>([pick.integer(1, 5_000), "expires", 0]));
+        const events = pick.list(1, 15, () =>
+          pick.oneOf<_Event>([pick.integer(1, pick.oneOf([5_000, 100_000])), "expires", 0]),
+        );
         const rfcMs = _timeoutAfter(standard, events);
         // The RFC allows an upper limit of a minute or more, and doubling also doubles a rounding error.
         const capped = (ms: number) => Math.min(ms, 60_000);

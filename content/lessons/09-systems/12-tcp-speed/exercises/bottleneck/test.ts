@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { megabitsOver, type Path } from "lightcone/protocols/tcp";
 
 const _check = (path: Path) => {
@@ -28,4 +28,27 @@ judge({
       `You predict ${inTenths(told)} Mbit/s. But the sender can send ten such windows per second.`
     );
   },
+  "the tightest limit decides on any path": () =>
+    overInputs(rateOf, (pick) => {
+      // The path is built from its rate: one limit allows exactly this rate, and the others allow far more.
+      const rate = pick.integer(1, 25_000);
+      const roundTripMs = pick.integer(Math.ceil(100 / rate), 300);
+      const segments = (rate * roundTripMs) / 8;
+      const tightest = pick.oneOf(["line", "window", "loss"]);
+      const slackOf = (limit: string) => (limit === tightest ? 1 : pick.integer(4, 100));
+      const loss = Number((1.5 / (segments * slackOf("loss")) ** 2).toPrecision(2));
+      const path = {
+        line: rate * slackOf("line"),
+        window: 1_000 * segments * slackOf("window"),
+        roundTripMs,
+        loss: tightest === "loss" ? loss : pick.oneOf([0, loss]),
+      };
+      // With losses, the protocol itself is up to 15 % away from this rate.
+      const tolerance = tightest === "loss" ? 0.4 : 0.2;
+      return {
+        args: [path],
+        check: (told) =>
+          Math.abs(told - rate) <= tolerance * rate || `This path allows about ${rate} Mbit/s.`,
+      };
+    }),
 });

@@ -1,5 +1,5 @@
 /**
- * The fifth path uses a newer version of TCP, with a window of more than 65,535 bytes. Which of your numbers still
+ * This path uses a newer version of TCP, with a window of more than 65,535 bytes. Which of your numbers still
  * assumes the old limit?
  */
 import type { Path } from "lightcone/protocols/tcp";

@@ -29,8 +29,8 @@ judge({
     overInputs(deadline, (pick) => {
       let moment = -1;
       const next = () => (moment += pick.integer(1, 50));
-      const inTime = pick.list(0, 30, next);
-      const tooLate = pick.list(inTime.length === 0 ? 1 : 0, 30, next);
+      const inTime = pick.list(0, 300, next);
+      const tooLate = pick.list(inTime.length === 0 ? 1 : 0, 300, next);
       const good = [...inTime, ...tooLate.slice(1).filter(() => pick.oneOf([false, true]))];
       const moments = [...inTime, ...tooLate];
       return {

@@ -1,5 +1,5 @@
 import { explore } from "lightcone/checkers";
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { asynchronous, defineProtocol, simulate, systemModel } from "lightcone/simulation";
 
 const _nodes = ["Slow", "DNS", "Fast"];
@@ -41,4 +41,24 @@ judge({
     _atTheEnd(10, 9, ({ active, stored }) => active === 10 && !stored.includes(1)),
   "a much newer plan becomes active, and the old ones are deleted": () =>
     _atTheEnd(9, 100, ({ active, stored }) => active === 100 && stored.length === 1),
+  "the rules work for any two plans": () =>
+    overInputs(
+      (slow: number, fast: number) => {
+        const { verdict } = explore(_forwardOnly(slow, fast), _anyOrder);
+        if (verdict.kind === "illegal")
+          return `Some order of events violates “${verdict.counterexample.property}”.`;
+        const newest = Math.max(slow, fast);
+        return _atTheEnd(slow, fast, ({ active, stored }) => active === newest && !stored.includes(1));
+      },
+      (pick) => {
+        const older = pick.integer(9, 100_000);
+        const [slow, fast] = pick.shuffled([older, older + pick.integer(1, 100_000)]);
+        return {
+          args: [slow!, fast!],
+          story: `Slow brings plan ${slow}, and Fast brings plan ${fast}.`,
+          check: (verdict) => verdict,
+        };
+      },
+      { count: 24 },
+    ),
 });

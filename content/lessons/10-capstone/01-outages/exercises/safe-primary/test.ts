@@ -30,13 +30,15 @@ judge({
     overInputs(
       safePrimary,
       (pick) => {
-        const writes = ["x=1", "x=10", "x=2"];
+        const writes = ["x=1", "x=10", "x=2", "X=1", "x=1,x=2", ""];
         const some = (most: number) => pick.list(0, most, () => pick.oneOf(writes));
-        const shared = some(30);
+        const shared = some(150);
+        // The logs may agree again after they have differed.
+        const ending = some(150);
         const [one, other] = pick
           .shuffled(writes)
           .slice(0, 2)
-          .map((first) => [...shared, first, ...some(12)]);
+          .map((first) => [...shared, first, ...pick.oneOf([ending, some(12)])]);
         return pick.oneOf([
           { args: [one!, shared], expected: "East" },
           { args: [shared, other!], expected: "West" },

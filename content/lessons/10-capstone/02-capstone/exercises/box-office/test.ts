@@ -232,4 +232,8 @@ judge({
   "a seat stays sold for five minutes": () => _sellAgain(0, 310_000),
   "a seat is sold after a cut of two minutes": () =>
     _check([{ customers: [{ at: "A" }], faults: [_cutOff("A", 0, 130_000)], untilMs: 131_100 }], _allBuy),
+  "forty customers who wait behind a cut all get their seats": () => {
+    const customers = Array.from({ length: 40 }, (_, seat) => ({ at: "B", seat }));
+    return _check([{ customers, faults: [_cutOff("B", 0, 500)], untilMs: 1_600 }], _allBuy);
+  },
 });

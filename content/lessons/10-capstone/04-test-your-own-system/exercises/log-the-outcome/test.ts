@@ -70,7 +70,7 @@ judge({
       outcomeOf,
       (pick) => {
         const usual = pick.oneOf(_errors);
-        const attempts = pick.shuffled([pick.oneOf(_errors), ...pick.list(0, 30, () => usual)]);
+        const attempts = pick.shuffled([pick.oneOf(_errors), ...pick.list(0, 150, () => usual)]);
         const all = [...attempts, pick.oneOf(_endings)];
         return { args: [all], expected: _truthOf(all) };
       },
