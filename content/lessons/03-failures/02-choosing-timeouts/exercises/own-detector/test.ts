@@ -178,6 +178,7 @@ function _longRuns(): _Case[] {
     _cutOff(_trio, "C", 1100, longMs),
     { nodes: _trio, ..._crash("A", 700), settledMs: 1700, endMs: longMs },
     { nodes: _trio, ..._crash("B", longMs), settledMs: longMs + 1000 },
+    { nodes: _trio, ..._brokenLink("B", "C", 700), endMs: longMs },
   ];
 }
 
@@ -202,6 +203,7 @@ judge(
       _check([
         ..._eachNode.map(({ nodes, node }) => _cutOff(nodes, node, 300, 1500)),
         _cutOff(_trio, "A", 0, 700),
+        _cutOff(_trio, "C", 1050, 400),
         _cutOff(_trio, "B", 2100, 13_000),
       ]),
     "all this holds at the worst moments and with the worst delays": () =>

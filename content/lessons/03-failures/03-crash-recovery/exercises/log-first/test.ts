@@ -2,8 +2,9 @@ import { explore } from "lightcone/checkers";
 import { fails, judge } from "lightcone/checkers/judge";
 import { applyLog, type Bank, bank, noMoneyLost, paidForGood } from "lightcone/protocols/stable-storage";
 
+/** The third payment empties Alice's account. */
 const _bank: ReturnType<typeof bank> = {
-  ...bank({ pay, recover }),
+  ...bank({ pay, recover }, { payments: 3 }),
   view({ bank: { alice, bob, log }, paid }, { self }) {
     if (self !== "A") return { "payments confirmed": paid };
     return {

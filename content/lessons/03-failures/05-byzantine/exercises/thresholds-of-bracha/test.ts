@@ -81,6 +81,21 @@ function _flawOf(n: number, f: number, thresholds: ReturnType<typeof _thresholds
   );
 }
 
+const _workFor = (least: number, most: number, count: number) =>
+  overInputs(
+    _thresholds,
+    (pick) => {
+      const f = pick.integer(least, most);
+      const n = 3 * f + 1;
+      return {
+        args: [n, f],
+        story: `For f = ${f} and n = ${n}, enough is ${enough(n, f)}, some is ${some(f)}, and many is ${many(f)}.`,
+        check: (thresholds) => _flawOf(n, f, thresholds),
+      };
+    },
+    { count },
+  );
+
 judge({
   "a silent node does not prevent the others from delivering": () =>
     simulate(_broadcast(1), { nodes: 4, model: noClocks(1), until: _until, byzantine: { D: speaker([]) } }),
@@ -107,14 +122,6 @@ judge({
       { nodes: 7, model: noClocks(2), until: _until, byzantine: { A: _twoStories, B: _twoStories } },
       { count: 10 },
     ),
-  "the thresholds also work for up to 100 traitors among 3f + 1 nodes": () =>
-    overInputs(_thresholds, (pick) => {
-      const f = pick.integer(1, 100);
-      const n = 3 * f + 1;
-      return {
-        args: [n, f],
-        story: `For f = ${f} and n = ${n}, enough is ${enough(n, f)}, some is ${some(f)}, and many is ${many(f)}.`,
-        check: (thresholds) => _flawOf(n, f, thresholds),
-      };
-    }),
+  "the thresholds also work for up to 100 traitors among 3f + 1 nodes": () => _workFor(1, 100, 200),
+  "they work without any traitor, and for thousands of them": () => _workFor(0, 20_000, 30),
 });

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { hybridQuorum } from "lightcone/protocols/quorums";
 
 const _counts = [1, 0, 2, 3, 11];
@@ -53,5 +53,28 @@ judge({
       },
       "fewer nodes are enough",
       () => (_cases.every(([c, b]) => plan(c, b).nodes === 3 * (c + b) + 1) ? "all lie" : "too many"),
+    ),
+  "the plan is right for other numbers of crashes and liars": () =>
+    overInputs(
+      plan,
+      (pick) => {
+        const crashes = pick.integer(0, 300);
+        const byzantine = pick.integer(0, 300);
+        const quorumFor = (nodes: number) => hybridQuorum(nodes, { crashes, byzantine });
+        return {
+          args: [crashes, byzantine],
+          check({ nodes, quorum }) {
+            if (quorumFor(nodes) === null)
+              return fails("No quorum size works for these nodes.", { reason: "nodes" });
+            if (nodes > 1 && quorumFor(nodes - 1) !== null)
+              return fails("Fewer nodes are enough.", { reason: "too many" });
+            return (
+              Math.ceil(quorum) === quorumFor(nodes) ||
+              fails("These nodes need another quorum size.", { reason: "quorum" })
+            );
+          },
+        };
+      },
+      { count: 60 },
     ),
 });

@@ -70,6 +70,12 @@ function _chargedAfter(count: number, repeated: number, attempt: number) {
   ).charged;
 }
 
+const _keysOf = (payment: number, other: number, attempt: number) => ({
+  first: rules.keyOf(payment, 1),
+  repeated: rules.keyOf(payment, attempt),
+  next: rules.keyOf(other, 1),
+});
+
 judge({
   "a repeated call has the same key as the first one": () =>
     rules.keyOf(0, 1) === rules.keyOf(0, 2) ||
@@ -117,4 +123,18 @@ judge({
   "a copy of a call that arrives 2,500 payments later is not charged": () =>
     _chargedAfter(2_501, 0, 2) === 2_501 ||
     "The bank gets payments 0 to 2,500, of one cent each, and then a copy of payment 0. It doesn't charge each of them exactly once.",
+  "a key depends only on the payment, however many there have been": () =>
+    overInputs(_keysOf, (pick) => {
+      const payment = pick.integer(0, 1_000_000);
+      const other = payment + pick.integer(1, 1_000_000);
+      const attempt = pick.integer(2, 100_000);
+      return {
+        args: [payment, other, attempt],
+        story: `Payment ${payment} needs ${attempt} attempts, and later comes payment ${other}.`,
+        check({ first, repeated, next }) {
+          if (first !== repeated) return `The key changes from "${first}" to "${repeated}".`;
+          return first !== next || `Both have the key "${first}".`;
+        },
+      };
+    }),
 });

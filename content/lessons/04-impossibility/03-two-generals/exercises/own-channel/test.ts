@@ -13,7 +13,7 @@ import {
 } from "lightcone/simulation";
 
 type _Receiver = { readonly delivered: readonly string[] };
-type _Network = { loss?: number; duplication?: number; faults?: Fault[] };
+type _Network = { loss?: number; duplication?: number; faults?: Fault[]; betweenMs?: [number, number] };
 
 const _fruit = ["plum", "kiwi", "kiwi", "mango", "lemon", "plum", "guava", "melon", "peach", "grape"];
 const _inOrder = "words are delivered as they were sent";
@@ -45,10 +45,10 @@ function _lastAttempt(run: Run, receiver: string) {
 }
 
 function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Network, withinMs: number) {
-  const { loss = 0, duplication = 0, faults = [] } = network;
+  const { loss = 0, duplication = 0, faults = [], betweenMs = [5, 20] } = network;
   const model = systemModel({
     timing: synchronous({ deltaMs: 20 }),
-    links: links({ loss, duplication, latency: uniform({ betweenMs: [5, 20] }) }),
+    links: links({ loss, duplication, latency: uniform({ betweenMs }) }),
   });
   const expected = (id: string) => (id === "A" ? ofB : ofA);
   const isInOrder = ({ id, state }: NodeView<_Receiver>) =>
@@ -121,6 +121,7 @@ judge(
     "it works after an outage of two seconds": () =>
       _check({ faults: [isolate("A", { atMs: 0, forMs: 2000 })] }, 5000),
     "it works if messages are both lost and duplicated": () => _check({ loss: 0.3, duplication: 0.3 }, 5000),
+    "it works if every message takes almost 20 ms": () => _check({ betweenMs: [19, 19.5] }, 100),
   },
   { stopAtFailure: true },
 );

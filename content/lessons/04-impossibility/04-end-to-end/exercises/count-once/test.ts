@@ -12,8 +12,8 @@ const _lossy = systemModel({ timing: synchronous({ deltaMs: 20 }), links: links(
 /** The count after this job, if job 7 was counted before. */
 const _countAfter = (id: number) => work({ count: 1, done: [7] }, { id }, "A")[0].count;
 
-function _countOf(ids: number[]) {
-  let worker: Parameters<typeof work>[0] = { count: 0, done: [] };
+function _countOf(ids: number[], earlier: number[] = []) {
+  let worker: Parameters<typeof work>[0] = { count: earlier.length, done: earlier };
   for (const id of ids) [worker] = work(worker, { id }, "A");
   return worker.count;
 }
@@ -38,7 +38,8 @@ judge({
 
   "the count is right if up to 40 jobs arrive in any order, and one is repeated": () =>
     overInputs(_countOf, (pick) => {
-      const jobs = pick.list(1, 40, (place) => place + pick.integer(1, 200));
+      const spacing = pick.oneOf([1, pick.integer(1, 100_000)]);
+      const jobs = pick.list(1, 40, (place) => spacing * (place + pick.integer(1, 200)));
       const ids = [...jobs, pick.oneOf(jobs)];
       const { size } = new Set(ids);
       return {
@@ -61,4 +62,12 @@ judge({
       },
       { count: 60 },
     ),
+  "a worker that has counted 60,000 jobs still recognizes the first one": () => {
+    const earlier = Array.from({ length: 60_000 }, (_, place) => place + 1);
+    const count = _countOf([60_001, 1, 60_001], earlier);
+    return (
+      count === 60_001 ||
+      `After the jobs 1 to 60,000, the worker gets the jobs 60,001, 1 and 60,001. Its count is ${count} instead of 60001.`
+    );
+  },
 });

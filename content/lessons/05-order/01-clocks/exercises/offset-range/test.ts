@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 
 /** Exchanges with a known offset, known travel times, and a known time that the server works. */
 const _exchanges = [0, 10].flatMap((work) =>
@@ -47,4 +47,28 @@ judge({
       reason: wide.work > 0 ? "work" : "wide",
     });
   },
+  "the range is right for any clocks and travel times": () =>
+    overInputs(offsetRange, (pick) => {
+      const anyMs = (most: number) => pick.integer(0, most) + pick.oneOf([0, 0.25, 0.5]);
+      const t1 = anyMs(2e12);
+      const offset = pick.oneOf([1, -1]) * anyMs(2e12);
+      const out = anyMs(1e7);
+      const work = anyMs(1e7);
+      const back = anyMs(1e7);
+      const t2 = t1 + out + offset;
+      return {
+        args: [t1, t2, t2 + work, t1 + out + work + back],
+        check({ least, most }) {
+          const spareMs = [offset - back - least, most - (offset + out)];
+          if (!spareMs.every((ms) => ms > -0.01))
+            return fails("These readings also allow an offset outside your range.", { reason: "narrow" });
+          return (
+            spareMs.every((ms) => ms < 0.01) ||
+            fails("At one or both of its ends, a message would arrive before it was sent.", {
+              reason: "wide",
+            })
+          );
+        },
+      };
+    }),
 });

@@ -58,13 +58,14 @@ const _pictureOf = ({ run, cut, event }: (typeof _cuts)[number]) => ({
 
 /** A cut of a run in which nodes have many events between their messages. Here too, the arrows decide. */
 function _longCut(pick: Picker) {
-  const nodes = [..."ABCDEF"].slice(0, pick.integer(2, 6));
+  const nodes = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"].slice(0, pick.integer(2, pick.oneOf([6, 26])));
+  const mostEvents = pick.oneOf([120, 3, 1_000_000]);
   const start = (node: string): Vector =>
     Object.fromEntries(nodes.map((other) => [other, Number(other === node)]));
   const clocks = Object.fromEntries(nodes.map((node) => [node, [start(node)]]));
   function addEvent(node: string, received: Vector = {}) {
     const before = clocks[node]!.at(-1)!;
-    const clock = { ...merged(before, received), [node]: before[node]! + pick.integer(1, 120) };
+    const clock = { ...merged(before, received), [node]: before[node]! + pick.integer(1, mostEvents) };
     return { node, clock, index: clocks[node]!.push(clock) - 1 };
   }
   const arrows = pick.list(1, 8, () => {

@@ -54,14 +54,19 @@ function _anyConflict(pick: Picker) {
   });
   const replica = pick.oneOf(names);
 
-  function check({ vector }: Version) {
+  const chosen = pick.oneOf(["Riga", "Oslo", "Rome", "Bern"]);
+  const changesNothing = siblings.length === 1 && siblings[0]!.place === chosen;
+  function check({ place, vector }: Version) {
+    if (place !== chosen) return `The user chose ${chosen}.`;
     const left = siblings.find((sibling) => !isWithin(sibling.vector, vector));
     if (left) return `It leaves out the sibling ${_written(left.vector)}.`;
     const other = names.find((name) => name !== replica && vector[name]! > seen[name]!);
     if (other) return `That would wipe out the next edit at ${other}, which the user has not seen.`;
-    return !isWithin(vector, seen) || "None of its counters goes beyond what the user has seen.";
+    return (
+      changesNothing || !isWithin(vector, seen) || "None of its counters goes beyond what the user has seen."
+    );
   }
-  return { args: [siblings, replica, "Riga"] as [Version[], string, string], check };
+  return { args: [siblings, replica, chosen] as [Version[], string, string], check };
 }
 
 judge({

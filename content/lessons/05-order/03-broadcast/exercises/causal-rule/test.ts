@@ -36,10 +36,11 @@ function _expect(delivers: boolean, applies: (lacks: string[], sender: string) =
 
 /** A phone that has caught up with the sender, except perhaps for the posts of one node. */
 function _anyGroup(pick: Picker) {
-  const group = pick.list(2, 12, (i) => ({
-    node: "ABCDEFGHIJKL"[i]!,
-    posts: pick.integer(0, 200),
-    lead: pick.integer(0, 200),
+  const mostPosts = pick.oneOf([200, 10_000_000]);
+  const group = pick.list(2, pick.oneOf([12, 150]), (i) => ({
+    node: ["Ann", "Anna", "ann"][i] ?? `Guest${i - 2}`,
+    posts: pick.integer(0, mostPosts),
+    lead: pick.integer(0, mostPosts),
   }));
   const sender = pick.oneOf(group).node;
   const seen = Object.fromEntries(group.map(({ node, posts }) => [node, posts]));
@@ -49,7 +50,7 @@ function _anyGroup(pick: Picker) {
   const isBehind = pick.oneOf([false, true]);
   if (isBehind) {
     const { node } = pick.oneOf(group);
-    seen[node] = counts[node]! + pick.integer(1, 200);
+    seen[node] = counts[node]! + pick.integer(1, mostPosts);
   }
   return { args: [{ type: "Post", text: "Yes", sender, seen }, counts] as const, expected: !isBehind };
 }

@@ -27,6 +27,19 @@ function _play(arrivals: readonly number[]) {
 
 const _copies = () => _arrivals.flatMap((arrivals) => _play(arrivals).copies);
 
+const _isSmall = (memory: unknown) => JSON.stringify(memory).length < 80;
+
+const _caseOf = (arrivals: readonly number[]) => ({
+  args: [arrivals] as const,
+  story: `The arrivals are ${arrivals.join(", ")}.`,
+  check({ copies, memory }: ReturnType<typeof _play>) {
+    const wrong = copies.find(({ isFirst, delivers }) => isFirst !== Boolean(delivers));
+    if (wrong) return `Message ${wrong.n} is ${wrong.isFirst ? "not delivered" : "delivered again"}.`;
+    const hasGaps = new Set(arrivals).size < Math.max(...arrivals);
+    return hasGaps || _isSmall(memory) || "No message is missing, but the memory still holds a long list.";
+  },
+});
+
 judge({
   "the first copy of each message is delivered": () => {
     const lost = _copies().find(({ isFirst, delivers }) => isFirst && !delivers);
@@ -39,7 +52,7 @@ judge({
   },
 
   "the memory is small when no message is missing": () => {
-    const large = _arrivals.find((arrivals) => JSON.stringify(_play(arrivals).memory).length >= 80);
+    const large = _arrivals.find((arrivals) => !_isSmall(_play(arrivals).memory));
     return (
       !large ||
       `All ${new Set(large).size} messages have arrived, starting with ${large.slice(0, 3).join(", ")}, and the memory still holds a long list.`
@@ -47,15 +60,23 @@ judge({
   },
 
   "in short runs with many gaps, exactly the first copies are delivered": () =>
-    overInputs(_play, (pick) => {
-      const arrivals = pick.list(1, 60, () => pick.integer(1, 25));
-      return {
-        args: [arrivals],
-        story: `The arrivals are ${arrivals.join(", ")}.`,
-        check({ copies }) {
-          const wrong = copies.find(({ isFirst, delivers }) => isFirst !== Boolean(delivers));
-          return !wrong || `Message ${wrong.n} is ${wrong.isFirst ? "not delivered" : "delivered again"}.`;
-        },
-      };
-    }),
+    overInputs(_play, (pick) => _caseOf(pick.list(1, 60, () => pick.integer(1, 25)))),
+  "a message may overtake any number of others": () =>
+    overInputs(
+      _play,
+      (pick) => {
+        const numbers = pick.list(2, 5, () => pick.integer(1, 100_000));
+        return _caseOf(pick.shuffled([...numbers, ...numbers]));
+      },
+      { count: 60 },
+    ),
+  "the memory becomes small again, in whatever order the gaps close": () =>
+    overInputs(
+      _play,
+      (pick) => {
+        const numbers = _range(1, pick.integer(1, 100));
+        return _caseOf(pick.shuffled([...numbers, ...pick.list(0, 20, () => pick.oneOf(numbers))]));
+      },
+      { count: 30 },
+    ),
 });

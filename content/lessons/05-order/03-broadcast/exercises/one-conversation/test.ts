@@ -12,21 +12,21 @@ import {
 
 type _Phone = { readonly screen: readonly string[] };
 
-// The texts are not in alphabetical order, so sorting them does not help.
+// The texts are not in alphabetical order, so sorting them does not help. Some resemble an earlier one.
 const _texts = [
   "tea",
   "pie",
   "soup",
   "jam",
   "rice",
-  "egg",
+  "ice",
   "nuts",
-  "fig",
-  "oats",
+  "Tea",
+  "oats, milk: 2 | 3",
   "ham",
   "kale",
-  "bun",
-  "yam",
+  "10",
+  "0",
 ];
 
 /** Long conversations number the texts. */
@@ -86,6 +86,7 @@ const _chatting = (
   seeds: number,
   lateMs = 0,
   late: _Late[] = [],
+  pauseMs = 0,
 ): Scenario<_Phone> => ({
   nodes,
   seeds,
@@ -93,7 +94,7 @@ const _chatting = (
     const phone = (place: number) => nodes[Math.abs(seed + place) % nodes.length]!;
     const lines = writers.map((writer, i) => ({
       client: "users",
-      atMs: 8 * i,
+      atMs: (8 + pauseMs) * i,
       at: phone(writer),
       operation: { text: _textOf(i) },
     }));
@@ -102,7 +103,7 @@ const _chatting = (
     const withDelay = (forMs: number) => ({
       workload: scripted(lines, { patienceMs: 60_000 }),
       faults: late.map(([from, to, nth]) => delay(phone(from), phone(to), { nth, forMs })),
-      until: { timeMs: workMs + forMs * late.length },
+      until: { timeMs: workMs + pauseMs * (writers.length - 1) + forMs * late.length },
     });
     const planned = withDelay(lateMs);
     if (lateMs <= _minuteMs) return planned;
@@ -208,6 +209,14 @@ const _checks = serviceChecks(_chat, {
       2,
       20_000,
       [[0, 1, 1]],
+    ),
+    "the phones are quiet for seconds between posts": _chatting(
+      ["A", "B", "C"],
+      [0, 1, 1, 0],
+      3,
+      0,
+      [],
+      4_000,
     ),
     "a message is late by more than a minute": _chatting(["A", "B"], [0, 1, 0, 1], 2, 60 * _minuteMs, [
       [0, 1, 1],

@@ -74,9 +74,9 @@ function _disagreement(phone: number, screens: Texts[]) {
 const _numbered = (length: number) => Array.from({ length }, (_, i) => `post ${i + 1}`);
 
 /** The final screen of a phone that shows some posts, has stored more, and wins every instance. */
-function _continue(shown: number, added: number) {
-  const stored = _numbered(shown + added);
-  let screen: Texts = _numbered(shown);
+function _continue(stored: string[], shown: number) {
+  const added = stored.length - shown;
+  let screen: Texts = stored.slice(0, shown);
   for (let instance = 0; instance <= added && screen.length <= stored.length; instance++) {
     const batch = propose([...stored], screen);
     if (batch.length === 0) break;
@@ -85,11 +85,13 @@ function _continue(shown: number, added: number) {
   return screen;
 }
 
-function _showsOnce(posts: number, screen: Texts) {
+function _showsOnce(posts: string[], screen: Texts) {
   const copies = Map.groupBy(screen, (text) => text);
-  const wrong = _numbered(posts).find((text) => copies.get(text)?.length !== 1);
+  const wrong = posts.find((text) => copies.get(text)?.length !== 1);
   return wrong === undefined || `It shows "${wrong}" ${copies.get(wrong)?.length ?? 0} times.`;
 }
+
+const _alike = ["Yes", "yes", "Yes!", "Yes ", "Yes, at 10", "10", "1", "01", "0"];
 
 judge({
   "in a short conversation, each post is delivered at most once, and nothing else is": () =>
@@ -120,7 +122,7 @@ judge({
   },
 
   "a conversation of 120 posts is delivered once": () => {
-    const verdict = _showsOnce(120, _continue(0, 120));
+    const verdict = _showsOnce(_numbered(120), _continue(_numbered(120), 0));
     return (
       verdict === true ||
       `A phone has stored 120 posts, and each batch that it proposes is decided. ${verdict}`
@@ -132,12 +134,27 @@ judge({
       (pick) => {
         const shown = pick.integer(0, 1_200);
         const added = pick.integer(1, 3);
+        const stored = _numbered(shown + added);
         return {
-          args: [shown, added],
+          args: [stored, shown],
           story: `A phone shows ${shown} of its ${shown + added} stored posts, and each batch that it proposes is decided.`,
-          check: (screen) => _showsOnce(shown + added, screen),
+          check: (screen) => _showsOnce(stored, screen),
         };
       },
       { count: 40 },
+    ),
+  "posts that resemble each other are all delivered": () =>
+    overInputs(
+      _continue,
+      (pick) => {
+        const stored = pick.shuffled(_alike).slice(0, pick.integer(2, _alike.length));
+        const shown = pick.integer(0, stored.length - 1);
+        return {
+          args: [stored, shown],
+          story: `A phone has stored ${JSON.stringify(stored)}, and shows the first ${shown}. Each batch that it proposes is decided.`,
+          check: (screen) => _showsOnce(stored, screen),
+        };
+      },
+      { count: 60 },
     ),
 });

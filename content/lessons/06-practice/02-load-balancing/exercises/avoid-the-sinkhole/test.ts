@@ -163,6 +163,14 @@ function _noticesRelapse() {
   return _gets(played, "A", "has been broken again for two seconds", "relapse", "at most 15%");
 }
 
+function _survivesSeveral() {
+  const played = _play((name) => (name === "B" ? "healthy" : "broken"), 2000, 5000);
+  const favorite = ["A", "C"].find((name) => played.percentAt(name) > 15);
+  if (favorite) return _gets(played, favorite, "is one of two broken servers", "two broken", "at most 15%");
+  const once = _sentOnce(played);
+  return once === true ? _sentOnce(_play(() => "broken")) : once;
+}
+
 judge({
   "healthy servers share the requests, and all of them succeed": () =>
     _allServe(
@@ -179,6 +187,13 @@ judge({
   "a server gets its share again three seconds after an outage of up to 20 minutes": () =>
     _recovers(["C"], [_short, _long, _longest]),
 
-  "the service recovers after all servers were broken": () => _recovers(_names, [_short, _repeated]),
+  "the service recovers after all servers were broken": () =>
+    _recovers(_names, [_short, _repeated, _longest]),
   "a server that breaks a second time gets at most 15% again": _noticesRelapse,
+  "the rules hold while several servers are broken": _survivesSeveral,
+  "a server that was slow gets its share again": () =>
+    _allServe(
+      _play((name, timeMs) => (name === "A" && timeMs < 2000 ? "slow" : "healthy"), 5000, 8000),
+      "has been fast again for three seconds",
+    ),
 });

@@ -13,13 +13,13 @@ const _listStarts = (endMs: number, quietMs: number) =>
   );
 
 /** The path of a payment has the time at which it begins. */
-function _run(outages: readonly _Outage[], startsMs: readonly number[], workMs: number) {
+function _run(outages: readonly _Outage[], startsMs: readonly number[], workMs: number, status: number) {
   const server: Service =
     ({ report }) =>
     async ({ url }) => {
       report(({ payments = 0 }) => ({ payments: payments + 1 }), { lasting: true });
       await sleep(workMs);
-      return new Response(`Paid ${new URL(url).pathname}`);
+      return new Response(`Paid ${new URL(url).pathname}`, { status });
     };
   const balancer: Service = async ({ report }) => {
     const forward = failover([..._names]);
@@ -65,9 +65,9 @@ function _run(outages: readonly _Outage[], startsMs: readonly number[], workMs: 
 }
 
 /** A run with the fate of each payment. `event` is the last one that concerns it. */
-function _play(outages: readonly _Outage[], endMs: number, { workMs = 100, quietMs = 0 } = {}) {
+function _play(outages: readonly _Outage[], endMs: number, { workMs = 100, quietMs = 0, status = 200 } = {}) {
   const startsMs = _listStarts(endMs, quietMs);
-  const run = _run(outages, startsMs, workMs);
+  const run = _run(outages, startsMs, workMs, status);
   const { envelopes, events } = run.trace;
   const payments = startsMs.map(() => ({
     refusedBy: [] as string[],
@@ -152,14 +152,18 @@ function _recovers(
 
 judge({
   "while one or two servers are dead, payments rarely try them, and find a running one": () =>
-    _avoids(["B"]) ?? _avoids(["A", "C"]) ?? _avoids(["A", "B"]) ?? true,
+    _avoids(["B"]) ?? _avoids(["A", "C"]) ?? _avoids(["A", "B"]) ?? _avoids(["B", "C"]) ?? true,
 
   "the rules hold when servers die during payments and restart soon": () => {
     const outages = [0, 1, 2, 3, 4, 5].map((i): _Outage => [_names[i % 3]!, 210 + 300 * i, 310 + 300 * i]);
     return _flawIn(_play(outages, 2000)) ?? true;
   },
 
-  "the rules hold when calls time out": () => _flawIn(_play([["B", 0]], 200, { workMs: 700 })) ?? true,
+  "the rules hold when calls time out": () =>
+    _flawIn(_play([["B", 0]], 200, { workMs: 700 })) ??
+    _flawIn(_play([], 200, { workMs: 550 })) ??
+    _flawIn(_play([], 200, { workMs: 450 })) ??
+    true,
 
   "the rules hold when the last running server dies": () =>
     _flawIn(
@@ -191,4 +195,12 @@ judge({
       ],
       8000,
     ) ?? true,
+  "a payment that a server answers with an error status goes to no other server": () => {
+    const { run, payments } = _play([], 200, { status: 503 });
+    const repeated = payments.find(({ reached }) => reached.length > 1);
+    if (!repeated) return true;
+    const { reached, event } = repeated;
+    const sentence = `${reached[0]} answers a payment with the status 503, and your balancer sends it again, to ${reached[1]}. The customer may pay twice.`;
+    return fails(sentence, { shows: run, event, reason: "error status" });
+  },
 });

@@ -200,7 +200,7 @@ const _checks = serviceChecks(scoreboard as never, {
       4,
       1_020,
       (seed) => {
-        const values = [5, 5, 0, 0, 12, 3, 5, -1, 8, 9, 10, 10];
+        const values = [5, 5, 0, 0, 12, 2.5, 5, -1, 1e15, 9, 10, 10];
         return {
           lines: [
             ...values.flatMap((value, i) => [
@@ -255,6 +255,12 @@ const _checks = serviceChecks(scoreboard as never, {
       15_000,
       _crowd,
     ),
+    "reads are still current after 270 writes": _scenario(_three, 1, 1_020, (seed) => ({
+      lines: Array.from({ length: 270 }, (_, i) => [
+        _write(_pick(_three, seed + i / 2), 300 * i, i),
+        ...(i % 10 === 9 ? _reads(_three, 300 * i + 200) : []),
+      ]).flat(),
+    })),
     "messages are late by more than a minute": _longStall,
     "clients read and write at random, while random messages are late": _scenario(
       _three,

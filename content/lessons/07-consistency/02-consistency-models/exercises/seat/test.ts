@@ -1,5 +1,5 @@
 import { checkLinearizability, historyOf } from "lightcone/checkers";
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
 import { draw, type HistoryEvent, stream } from "lightcone/simulation";
 
 /** A shop with one seat and three customers who act at random. `lies` is the share of its answers that are wrong. */
@@ -61,6 +61,35 @@ const _isSilent = (f: string) =>
     _accepts(historyOf([_one("reserve", "Ann", true, 0), _one(f, "Ben", result, 10)])),
   );
 
+/** One booking after another. The last answer may be wrong. */
+function _anyHistory(pick: Picker) {
+  const names = pick
+    .shuffled(["Ann", "Anna", "ann", "Ann Lee", "Joanna", "Ben"])
+    .slice(0, pick.integer(2, 6));
+  let holder: string | null = null;
+  const steps = pick.list(1, 120, (i) => {
+    const who = pick.oneOf(names);
+    const f = pick.oneOf(["reserve", "cancel"]);
+    const succeeds = f === "reserve" ? holder === null : holder === who;
+    if (succeeds) holder = f === "reserve" ? who : null;
+    return _one(f, who, succeeds, 10 * i);
+  });
+  const isLie = pick.oneOf([false, true]);
+  if (isLie) steps.at(-1)!.result = !steps.at(-1)!.result;
+  const shows = historyOf(steps);
+  const says = isLie
+    ? "Your specification accepts this, although the last answer is wrong."
+    : "Your specification rejects this, although every answer is right.";
+  return {
+    args: [shows] as const,
+    story: steps
+      .map(({ operation: { f, who }, result }) => `${who} calls ${f}, and gets ${result}.`)
+      .join(" "),
+    check: (isAccepted: boolean) =>
+      isAccepted !== isLie || fails(says, { reason: isLie ? "accepts a lie" : "rejects the truth", shows }),
+  };
+}
+
 judge({
   "the checker accepts 200 histories of a correct shop": () => {
     const accused = _seeds.map((seed) => _shop(seed, 0)).filter((history) => !_accepts(history));
@@ -116,4 +145,6 @@ judge({
     }
     return true;
   },
+  "the checker gives the right verdict on long histories, even if names resemble each other": () =>
+    overInputs((history: readonly HistoryEvent[]) => _accepts(history), _anyHistory, { count: 100 }),
 });

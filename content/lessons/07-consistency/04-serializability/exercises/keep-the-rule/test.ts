@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import { type LevelName, runSchedule, type ScheduleRun } from "lightcone/protocols/isolation";
 
 const _ann = () => withdrawal("checking", "savings").map((step) => `Ann: ${step}`);
@@ -30,6 +30,11 @@ const _always = (level: LevelName, isFine: (run: ScheduleRun) => boolean) => {
   return fails(story.join(" "), { reason: "interleaving" });
 };
 
+function _withdrawAlone(client: string, checking: number, savings: number) {
+  const { final } = _play(client === "Ann" ? _ann() : _ben(), "read committed", checking, savings);
+  return `${final["checking"]} and ${final["savings"]}`;
+}
+
 judge({
   "a withdrawal has at most five steps": () => _isShort() || "It has more.",
   "a withdrawal that runs alone takes 150 from its own account, if the total allows it": () => {
@@ -45,8 +50,7 @@ judge({
       ["Ben", 1_000, 0, "1000 and -150"],
     ] as const;
     for (const [client, checking, savings, expected] of cases) {
-      const { final } = _play(client === "Ann" ? _ann() : _ben(), "read committed", checking, savings);
-      const left = `${final["checking"]} and ${final["savings"]}`;
+      const left = _withdrawAlone(client, checking, savings);
       if (left !== expected)
         return `With ${checking} in checking and ${savings} in savings, ${client} leaves ${left} instead of ${expected}.`;
     }
@@ -58,4 +62,23 @@ judge({
     _always("read committed", ({ aborted }) => aborted.length === 0),
   "under snapshot isolation, exactly one of two withdrawals succeeds": () =>
     _always("snapshot isolation", (run) => _total(run) === 50),
+  "a withdrawal that runs alone is right for other balances too": () =>
+    overInputs(
+      _withdrawAlone,
+      (pick) => {
+        const total = pick.integer(0, pick.oneOf([300, 1_000_000]));
+        const checking = pick.oneOf([1, -1]) * pick.integer(0, 1_000_000) || 0;
+        const before = { checking, savings: total - checking };
+        const client = pick.oneOf(["Ann", "Ben"]);
+        const own = client === "Ann" ? "checking" : "savings";
+        const after = total < 150 ? before : { ...before, [own]: before[own] - 150 };
+        const expected = `${after.checking} and ${after.savings}`;
+        return {
+          args: [client, before.checking, before.savings],
+          story: `${client} finds ${before.checking} in checking and ${before.savings} in savings.`,
+          check: (left) => left === expected || `The withdrawal leaves ${left} instead of ${expected}.`,
+        };
+      },
+      { count: 100 },
+    ),
 });
