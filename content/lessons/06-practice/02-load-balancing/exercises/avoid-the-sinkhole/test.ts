@@ -163,12 +163,23 @@ function _noticesRelapse() {
   return _gets(played, "A", "has been broken again for two seconds", "relapse", "at most 15%");
 }
 
-function _survivesSeveral() {
-  const played = _play((name) => (name === "B" ? "healthy" : "broken"), 2000, 5000);
+/** A and C stay broken, and B is healthy from `sinceMs` on. */
+function _prefersTheHealthy(sinceMs: number, graceMs: number) {
+  const played = _play(
+    (name, timeMs) => (name === "B" && timeMs >= sinceMs ? "healthy" : "broken"),
+    sinceMs + graceMs,
+    sinceMs + graceMs + 3000,
+  );
   const favorite = ["A", "C"].find((name) => played.percentAt(name) > 15);
   if (favorite) return _gets(played, favorite, "is one of two broken servers", "two broken", "at most 15%");
-  const once = _sentOnce(played);
-  return once === true ? _sentOnce(_play(() => "broken")) : once;
+  return _sentOnce(played);
+}
+
+function _survivesSeveral() {
+  const fromTheStart = _prefersTheHealthy(0, 2000);
+  if (fromTheStart !== true) return fromTheStart;
+  const afterAnOutage = _prefersTheHealthy(10_000, 3000);
+  return afterAnOutage === true ? _sentOnce(_play(() => "broken")) : afterAnOutage;
 }
 
 judge({
