@@ -29,6 +29,13 @@ test.each(["content", "docs", "apps/site-e2e/course/content", "apps/cli/template
   },
 );
 
+test("each of our exercises with feedback has the patterns by which a page chooses it", () => {
+  const exercises = recordingsIn("content").filter((file) => file.includes("/recorded/exercises/"));
+  const explained = exercises.filter((file) => Object.keys(JSON.parse(read(file)).wrong).length > 0);
+  expect(explained).not.toEqual([]);
+  expect(explained.filter((file) => !JSON.parse(read(file)).patterns)).toEqual([]);
+});
+
 test("this release computed all our claims", () => {
   const releases = JSON.parse(read("content/claims.json")).map(({ release }) => release);
   expect(new Set(releases), advice).toEqual(new Set([thisRelease]));

@@ -1,4 +1,4 @@
-/** @like wrong-one-large-page */
+/** @like wrong-joins-a-running-load */
 async function totalSpent() {
   const started = Date.now();
   let total = 0;

@@ -1,6 +1,6 @@
 /**
- * If very few requests get stuck, a pool can afford a very long timeout. Does your result depend only on the four
- * numbers of the pool?
+ * A pool can have very few threads, or afford a very long timeout. Does your result follow from the four numbers of the
+ * pool alone, without rounding or an upper limit?
  */
 function longestTimeoutMs(pool: Pool): number {
   const { threads, perSecond, normalMs, stuckShare } = pool;

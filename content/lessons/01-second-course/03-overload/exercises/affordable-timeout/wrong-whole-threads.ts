@@ -1,4 +1,4 @@
-/** @evidence */
+/** @like wrong-at-most-a-minute */
 function longestTimeoutMs(pool: Pool): number {
   const { threads, perSecond, normalMs, stuckShare } = pool;
   const healthy = perSecond * (1 - stuckShare) * (normalMs / 1_000);

@@ -1,4 +1,4 @@
-/** Elections never stop. Which term does the node find on its disk after very many of them? */
+/** @like wrong-never-votes-again */
 import type { Voter } from "lightcone/protocols/stable-storage";
 
 function toDisk({ term, votedFor }: Voter): Partial<Voter> {
