@@ -1,4 +1,7 @@
-/** The error of an optional call has failed the whole page. Which calls can the page do without, and where could you catch their errors? */
+/**
+ * The page has failed, although `users` was healthy. Do you catch the error of each call that the page can do without?
+ * And can anything else end the call to `users` early?
+ */
 async function getPart(url: string) {
   const signal = AbortSignal.timeout(200);
   const response = await fetch(url, { signal });

@@ -1,6 +1,6 @@
 /**
- * The goodput is fine, but critical requests often find the queue full. Which requests
- * have taken their places?
+ * The goodput is fine, but critical requests often find the queue full. How many places are left for them when several
+ * arrive together?
  */
 type _Server = { waiting: number; capacity: number; timeoutMs: number };
 

@@ -11,9 +11,9 @@ const _tooMany = _answers.filter(({ share, blocks }) => blocks > 0 && exact(shar
 /** Why the answers are too low. */
 const _reason = () => {
   if (new Set(_answers.map(({ blocks }) => blocks)).size === 1) return "always the same";
-  if (_answers.every(({ share, blocks }) => nakamoto(share, blocks) < 0.001)) return "as in the paper";
   const most = Math.max(..._answers.map(({ blocks }) => blocks));
   if (_tooFew.every(({ blocks }) => blocks === most)) return "only the longest wait";
+  if (_answers.every(({ share, blocks }) => nakamoto(share, blocks) < 0.001)) return "as in the paper";
   return _answers.every(({ share, blocks }) => exact(share, blocks + 1) < 0.001) ? "one short" : "too few";
 };
 const _told = ({ share, blocks }: { share: number; blocks: number }) =>
