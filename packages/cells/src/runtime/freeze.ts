@@ -78,7 +78,9 @@ function refuse(collection: object, kind: string, methods: readonly string[]): v
   for (let at = 0; at < methods.length; at += 1) {
     // Each method needs its own function, because a proxy belongs to one object.
     const value = () => {
-      throw new TypeError(`Cannot change this ${kind}: it is read-only, because another cell made it.`);
+      throw new TypeError(
+        `Cannot change this ${kind}: it is read-only once its cell has ended. Create it inside the function that changes it.`,
+      );
     };
     defineProperty(collection, methods[at]!, { __proto__: null, value } as PropertyDescriptor);
   }

@@ -11,15 +11,14 @@ export type TimerEnd = { readonly outcome: TimerOutcome; readonly at: number | n
 /** What happened to each timer. The loop runs backward, so that each timer's successor is known. */
 export function timerEnds(execution: Execution): TimerEnd[] {
   const end = endOf(execution);
-  const ends = new Array<TimerEnd>(execution.timers.length);
+  const ends: TimerEnd[] = [];
   const successor = new Map<string, ExecutionTimer>();
-  for (let index = ends.length - 1; index >= 0; index--) {
-    const timer = execution.timers[index]!;
+  for (const timer of execution.timers.toReversed()) {
     const key = `${timer.node} ${timer.name}`;
-    ends[index] = timerEnd(execution, timer, successor.get(key)?.setAt ?? Infinity, end);
+    ends.push(timerEnd(execution, timer, successor.get(key)?.setAt ?? Infinity, end));
     successor.set(key, timer);
   }
-  return ends;
+  return ends.reverse();
 }
 
 function timerEnd(execution: Execution, timer: ExecutionTimer, replacedAt: number, end: number): TimerEnd {
