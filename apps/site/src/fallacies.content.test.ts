@@ -365,7 +365,7 @@ const tickets: Record<string, Ticket> = {
     },
     wrong: {
       "the same order for all": [
-        /“GET \/transfers\/order-17\?wait” .* "no such order"\. .* Ann gets no proper answer\.$/,
+        /^Her money arrives after 8 s, but Ann gets no proper answer\.$/,
         [[transferUrl, '"http://bank/transfers/order-17?wait"']],
       ],
       "a long pause between long polls": [
@@ -403,7 +403,7 @@ const tickets: Record<string, Ticket> = {
         [["sleep(100)", "sleep(2000)"]],
       ],
       "guesses when the money comes": [
-        /^Her money arrives after 500 ms, but Ann hears of it 7\.7 s later\.$/,
+        /^Her money arrives after 23 s, so the shop has thanked Ann too early\.$/,
         [["while (true) {", 'while (true) { await sleep(8100); return "thank you";']],
       ],
     },
@@ -429,7 +429,7 @@ const tickets: Record<string, Ticket> = {
       "converts the rounded number": [today, [["details.parcel", "String(details.parcel)"]]],
       "turns the text into a number": [today, [["details.parcel", "Number(details.parcelText)"]]],
       "the same order for all": [
-        /“GET \/orders\/order-17” .* "no such order"\. Her parcel is in van 10, but Ann reads /,
+        /^Her parcel is in van 10, but Ann reads “no news of that parcel”\.$/,
         [
           ["details.parcel", "details.parcelText"],
           ["${order}", "order-17"],
@@ -492,7 +492,7 @@ describe.each(Object.entries(tickets))("%s", (_fallacy, ticket) => {
   });
 
   test.each(Object.entries(wrong))("wrong: %s", (_, [verdict, edit, refusal]) => {
-    expect(verdict === today ? verdictOn(edit) : checkOn(edit)).toMatch(verdict);
+    expect(verdict === today ? verdictOn(edit) : checkOn(edit, 1)).toMatch(verdict);
     if (refusal) expect(JSON.stringify(appearanceAfter(exercise, edit).narration)).toContain(refusal);
   });
 
@@ -511,6 +511,24 @@ describe.each(Object.entries(tickets))("%s", (_fallacy, ticket) => {
     ["throws", `throw new Error("${answer}");`],
     ["never answers", "await new Promise(() => {});"],
   ])("wrong: %s", (_, code) => expect(verdictOn(beginningWith(code))).not.toBe(settled));
+});
+
+test.each<[string, Edit, RegExp]>([
+  [
+    "await-transfer",
+    [[transferUrl, '"http://bank/transfers/order-17?wait"']],
+    /“GET \/transfers\/order-17\?wait” .* "no such order"/,
+  ],
+  [
+    "track",
+    [
+      ["details.parcel", "details.parcelText"],
+      ["${order}", "order-17"],
+    ],
+    /“GET \/orders\/order-17” .* "no such order"/,
+  ],
+])("the story of %s names a call that a route has refused", (exercise, edit, refusal) => {
+  expect(failureOfCheck(exercise, edit).account.clues).toMatch(refusal);
 });
 
 test.each<[string, string, Edit | string, string]>([

@@ -114,6 +114,7 @@ describe.each([
 
 test.each([
   ["1.5.0", "fallacies", "checkout"],
+  ["1.5.0", "method", "sell-once"],
   ["2.0.0", "fallacies", "checkout"],
   ["2.0.0", "fallacies", "total-spent"],
   ["2.0.0", "remote-calls", "claim-key"],
@@ -129,6 +130,7 @@ test.each([
   await library.load([
     "lightcone/simulation",
     "lightcone/services",
+    "lightcone/checkers",
     "lightcone/checkers/judge",
     opponentModule,
   ]);
@@ -139,11 +141,9 @@ test.each([
 describe("the work of 1.5.0", () => {
   const { stored, file } = releases["1.5.0"];
 
-  test.each([
-    ["method", "sell-once"],
-    ["safety-and-liveness", "vote-once"],
-  ])("the exercise %s/%s stays solved, with its answer", async (slug, id) => {
-    const state = await openTodaysLesson(slug, await openBrowserWith(stored));
+  test("an exercise whose test has not changed stays solved, with its answer", async () => {
+    const id = "vote-once";
+    const state = await openTodaysLesson("safety-and-liveness", await openBrowserWith(stored));
     expect(state.cells[id].source).toBe(findEdit(file, id));
     expect(passedAnswer(state, id)).toBe(findEdit(file, id));
   });

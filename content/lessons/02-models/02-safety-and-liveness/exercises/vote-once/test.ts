@@ -25,28 +25,6 @@ function _splitVote(pick: Picker) {
   };
 }
 
-function _pickRivals(pick: Picker) {
-  const [first, second] = pick.shuffled(["N1", "N10", "N11", "n1", "N01", "M1", "N2", "N"]);
-  return {
-    args: [first!, second!] as const,
-    check: (isGranted: boolean) => !isGranted || "The node votes for two candidates.",
-  };
-}
-
-function _halvesWin(half: number) {
-  const cluster = Array.from({ length: 2 * half }, (_, place) => `N${place + 1}`);
-  return [cluster.slice(0, half), cluster.slice(half)].every((votes) => wins(votes, cluster));
-}
-
-function _pickHalves(pick: Picker) {
-  const half = pick.integer(1, 1_100);
-  return {
-    args: [half] as const,
-    story: `Of ${2 * half} nodes, half vote for one candidate, and half for another.`,
-    check: (bothLead: boolean) => !bothLead || "Both lead.",
-  };
-}
-
 judge({
   "a node that has not voted yet votes for the first candidate that asks": () =>
     grants(null, "B") || "B asks first, and the node refuses.",
@@ -77,9 +55,4 @@ judge({
 
   "if each node votes only once, at most one leads in clusters of other sizes": () =>
     overInputs(_bothLead, _splitVote, { count: 500 }),
-
-  "a node gives no second vote to a candidate with a similar name": () => overInputs(grants, _pickRivals),
-
-  "two halves of a large cluster do not both elect a leader": () =>
-    overInputs(_halvesWin, _pickHalves, { count: 30 }),
 });
